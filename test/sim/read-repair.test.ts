@@ -1,4 +1,4 @@
-/** QP-7, QP-16: a read that finds a replica behind brings it up, also when that one has no room at the moment. */
+/** QP-7, QP-16: a read repairs a stale replica, even if that replica is temporarily overloaded. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Answer } from '../../p2p/kernel/kernel.ts';
@@ -11,14 +11,17 @@ const NOTES = 'notes';
 interface Behind {
   readonly lab: Lab;
   readonly keys: readonly KeyRef[];
-  /** Ben has room for repair by ada again. */
+  /** Makes ben accept repairs from ada again. */
   readonly makeRoom: () => void;
   /** Keys that ada has offered to ben. */
   readonly offered: Set<string>;
   readonly refused: () => number;
 }
 
-/** Three members keep every key. Ben lost these, with leaves that say otherwise, and has no room for upkeep of ada. */
+/**
+ * Three members keep every key. Ben has lost these keys without his leaves showing it, and refuses ada's background
+ * requests.
+ */
 function behind(count: number): Behind {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { peerRequestsMax: 1 } });
   const keys = Array.from({ length: count }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS));
@@ -48,7 +51,7 @@ function behind(count: number): Behind {
 const lacks = (lab: Lab, keys: readonly KeyRef[]): number =>
   keys.filter(({ id }) => !lab.member('ben').disk.objects.has(id)).length;
 
-test('QP-16 a refused read repair returns, later each time', () => {
+test('QP-16 a refused read repair is retried with backoff', () => {
   const { lab, keys, makeRoom, offered, refused } = behind(1);
   assert.equal(lab.ask('ada', { kind: 'get', bucket: NOTES, key: 'k0', r: 'all' })?.kind, 'read');
   lab.run(1_000);

@@ -1,10 +1,10 @@
-/** Records that cannot be read when their deletion is to be forgotten: by then nobody else has them. */
+/** Records that are unreadable when their deletion is reaped, at which point no other member has a copy. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LabOptions } from './lab.ts';
 import { ALL, CONFIG, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
 
-/** A lab with a deletion that is old enough, and who proposes to forget it. */
+/** A lab with a deletion that is almost old enough to reap, and the member that will propose reaping it. */
 function labWithDeletion(config: LabOptions['config'] = {}): {
   readonly lab: ReapingLab;
   readonly proposer: string;
@@ -18,7 +18,7 @@ function labWithDeletion(config: LabOptions['config'] = {}): {
   return { lab, proposer, others };
 }
 
-/** Calls back once, before a member is told to drop the deletion: the first of them, or `who`. */
+/** Calls `act` once, just before the first `drop` message arrives at `who` (default: at any member). */
 function beforeDrop(lab: ReapingLab, act: () => void, who?: string): void {
   let isOver = false;
   lab.onMessage = (_, to, message) => {
@@ -29,7 +29,7 @@ function beforeDrop(lab: ReapingLab, act: () => void, who?: string): void {
 }
 
 for (const role of ['proposer', 'other'] as const) {
-  test(`AE-30 a deletion damaged after the consent goes, at the ${role}`, () => {
+  test(`AE-30 a deletion damaged after the consent is still reaped, at the ${role}`, () => {
     const { lab, proposer, others } = labWithDeletion();
     const { disk } = lab.member(role === 'proposer' ? proposer : (others.at(-1) ?? ''));
     beforeDrop(lab, () => disk.flip(refOf('k').id));
@@ -81,7 +81,7 @@ test('AE-30 a damaged newer record is repaired, not dropped', () => {
   );
 });
 
-test('RP-4 a deletion that somebody could not read goes later', () => {
+test('RP-4 a deletion that one member could not read is reaped later', () => {
   const {
     lab,
     proposer,
@@ -102,7 +102,7 @@ test('RP-4 a deletion that somebody could not read goes later', () => {
 });
 
 test('RP-4 a drop whose answer was lost is confirmed again', () => {
-  // No exchange brings it back before the second question.
+  // The long interval keeps anti-entropy from restoring the deletion before the second request.
   const {
     lab,
     proposer,

@@ -1,4 +1,4 @@
-/** A team in which deletions are forgotten after days that pass by the wall clocks. */
+/** A team for testing tombstone reaping, in which days pass by jumps of the wall clocks. */
 import assert from 'node:assert/strict';
 import { clockHash, decodeObject } from '../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -8,7 +8,7 @@ import type { LabOptions } from './lab.ts';
 import { Lab, PARTITIONS } from './lab.ts';
 
 export const DAY_MS = 86_400_000;
-/** Days pass at once, and the date follows as quickly. */
+/** Days pass instantly, so the member's date must be allowed to advance a day at a time. */
 export const CONFIG = { reapIntervalMs: 5_000, reapQuietMs: 10_000, dateFollowsBy: DAY_MS };
 export const ALL = ['ada', 'ben', 'cleo'];
 export const refOf = (key: string): KeyRef => keyRef('notes', key, PARTITIONS);
@@ -18,7 +18,7 @@ export class ReapingLab extends Lab {
     super({ up: ALL, config: CONFIG, ...options });
   }
 
-  /** Everybody sleeps, but for a minute of each day. */
+  /** Advances each wall clock by `count` days, running the team for one minute per day. */
   days(count: number): void {
     for (let day = 0; day < count; day += 1) {
       for (const member of this.members.values()) member.jump(DAY_MS);
@@ -50,7 +50,9 @@ export class ReapingLab extends Lab {
     });
   }
 
-  /** Ada's questions to a member about the deletion of a key, under the next epoch: the numbers of the keys agreed to. */
+  /**
+   * Sends a member ada's reap requests for a key, in the next epoch. `ask` returns the indexes of the keys agreed to.
+   */
   proposal(to: string, key: string) {
     const node = this.member(to).node ?? assert.fail(`${to} does not run`);
     const { core, votes } = node;

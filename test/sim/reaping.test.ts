@@ -1,4 +1,4 @@
-/** Deletions that everybody agrees to forget, in small teams on virtual time: days pass by the wall clocks. */
+/** Reaping deletions by unanimous consent, in small teams on virtual time. Days pass by jumps of the wall clocks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
@@ -68,7 +68,7 @@ test('RP-2 a longer history keeps deletions as long', () => {
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
-test('RP-1 a revived key counts anew when deleted again', () => {
+test('RP-1 a revived key’s age restarts when it is deleted again', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -156,7 +156,7 @@ test('RP-9 a member that disagrees is named', () => {
   assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), { waiting: 0, reaped: 0, blockedBy: [] });
 });
 
-test('RP-3 a hint of the key, for whomever, holds it back', () => {
+test('RP-3 any hint for the key prevents reaping it', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   const object = lab.member('ben').disk.objects.get(refOf('k').id)?.bytes ?? new Uint8Array();
@@ -221,7 +221,7 @@ test('RP-4 a write after the last consent survives', () => {
   );
 });
 
-test('RP-5 readings from before a consent are refused for ever', () => {
+test('RP-5 objects read before a consent are refused permanently', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.run(2_000);
@@ -256,7 +256,7 @@ test('RP-5 readings from before a consent are refused for ever', () => {
 });
 
 for (const isNoticed of [true, false]) {
-  test(`RP-6 a stale backup is set aside, ${isNoticed ? 'told by its files' : 'told by the team'}`, () => {
+  test(`RP-6 a stale backup is archived, ${isNoticed ? 'detected from its files' : 'detected by the team'}`, () => {
     const lab = new ReapingLab();
     lab.put('notes', 'k', 'milk');
     lab.put('notes', 'lives', 'bread');
@@ -277,7 +277,7 @@ for (const isNoticed of [true, false]) {
   });
 }
 
-test('RP-7 a restored store waits until it met the team', () => {
+test('RP-7 a restored store is quarantined until it reaches the team', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);

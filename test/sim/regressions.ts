@@ -1,4 +1,4 @@
-/** Plans and seeds that once failed, and what they found. They are run for ever. */
+/** Seeds that once failed, with the defect that each one found. They are always run. */
 import type { DrawMore } from './swarm.ts';
 
 export interface Regression {
@@ -9,7 +9,7 @@ export interface Regression {
 
 const BEFORE_LOST_BLOCKS: DrawMore = { without: ['lost-block'] };
 
-/** Found before runs had exports, long absences, crashes of joiners and crowds at one key: replayed as they were. */
+/** These seeds predate exports, long absences, joiner crashes and crowded keys, and are replayed without them. */
 const OLDER: readonly Regression[] = [
   { seed: 177, found: 'QP-12: a stand-in that did not answer was not replaced by the next one' },
   { seed: 1358, found: 'QP-8: a strict write was refused at once, as its only primary was in doubt' },
@@ -151,7 +151,7 @@ const OLDER: readonly Regression[] = [
 
 const WITHOUT_LATER: DrawMore = { exports: false, joinerCrashes: false, crowds: false, papers: false };
 
-/** Found while all devices were alike and stayed. */
+/** These seeds predate weights, zones and departures. */
 const BEFORE_DEVICES: readonly Regression[] = [
   ...OLDER.map(({ more = {}, ...one }) => ({
     ...one,
@@ -201,7 +201,7 @@ const BEFORE_DEVICES: readonly Regression[] = [
   },
 ];
 
-/** Found before there were folders that two devices acknowledge. */
+/** These seeds predate folders with w = 2. */
 const BEFORE_FOLDERS: readonly Regression[] = [
   ...BEFORE_DEVICES.map(({ more, ...one }) => ({ ...one, more: { ...more, devices: false } })),
   {

@@ -1,4 +1,4 @@
-/** MB-34: what a member is called travels as its record does. */
+/** MB-34: a member's names spread with its member record. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';
@@ -22,7 +22,7 @@ test('MB-34 a person’s name is known, changed and removed everywhere', () => {
   assert.deepEqual(lab.core('ben').team.roster.get('ada'), lab.core('ada').team.roster.get('ada'));
 });
 
-test('MB-34 a returning member hears new names', () => {
+test('MB-34 a returning member learns new names', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.run(3_000);
   lab.member('cleo').crash();

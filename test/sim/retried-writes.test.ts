@@ -1,4 +1,4 @@
-/** CV-11: a write that its coordinator tries again by itself, because the ring has moved, stays one write. */
+/** CV-11: a write that its coordinator retries after a ring change remains a single write. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readToken } from '../../p2p/causality/context-token.ts';
@@ -10,7 +10,9 @@ import { Lab, PARTITIONS } from './lab.ts';
 
 const MILK = new TextEncoder().encode('milk');
 
-/** ada coordinates a write of all three without an id while ben is gone and the settings change; it is tried again 150 ms later. */
+/**
+ * Ada coordinates a w = all write without an id while ben is down and the settings change. She retries it 150 ms later.
+ */
 function triedAgain(meanwhile: (lab: Lab) => void): Lab {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 3, other: 3 } });
   let outcome: Outcome | undefined;
@@ -38,7 +40,7 @@ function shown(lab: Lab): readonly string[] {
   return reading.siblings.map(({ value }) => (value === undefined ? '(deleted)' : new TextDecoder().decode(value)));
 }
 
-/** The siblings on the disks of those who are here: two dots of one write are shown as one sibling. */
+/** The dots on each running member's disk. A read would show two dots of one write as a single sibling. */
 function dotsAt(lab: Lab): readonly (readonly string[])[] {
   const { id } = keyRef('notes', 'cart', PARTITIONS);
   return ['ada', 'cleo'].map((name) => {
@@ -67,12 +69,12 @@ test('CV-11 a retried write without an id revives nothing', () => {
   assert.deepEqual(shown(lab), ['(deleted)']);
 });
 
-test('CV-11 nor what was overwritten', () => {
+test('CV-11 a retried write does not revive an overwritten value', () => {
   const lab = triedAgain((team) => replace(team, new TextEncoder().encode('tea')));
   assert.deepEqual(shown(lab), ['tea']);
 });
 
-test('CV-11 it has one dot, and is there', () => {
+test('CV-11 a retried write is stored, with one dot', () => {
   const lab = triedAgain(() => undefined);
   assert.deepEqual(shown(lab), ['milk']);
   assert.deepEqual(
@@ -82,7 +84,7 @@ test('CV-11 it has one dot, and is there', () => {
   assert.equal(new Set(dotsAt(lab).flat()).size, 1);
 });
 
-/** Under the id of the first, of the very same key. */
+/** Writes to one fixed key, by default always with the same write id. */
 function writes(lab: Lab, by: string, text: string, writeId = 'nightly-2026-11-30'): Outcome | undefined {
   return lab.ask(by, {
     kind: 'put',
@@ -94,7 +96,7 @@ function writes(lab: Lab, by: string, text: string, writeId = 'nightly-2026-11-3
   });
 }
 
-test('QP-42 an id of another value is refused by every coordinator', () => {
+test('QP-42 every coordinator refuses an id reused for another value', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   const everybody = [...lab.members.keys()];
   assert.equal(writes(lab, 'ada', 'report')?.kind, 'written');
@@ -138,7 +140,7 @@ test('QP-42 two values with one id both survive', () => {
   ]);
 });
 
-test('QP-40 an answer names its write, also if replaced', () => {
+test('QP-40 a reply names its write, even if the write was replaced', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const ref = keyRef('notes', 'cart', PARTITIONS);
   const put = (by: string, text: string, context?: string): WriteOutcome => {

@@ -1,4 +1,4 @@
-/** TR: whatever changes the ring or the number of copies, keys end where they belong, and only there. */
+/** TR: after any change to the ring or the replication factor, each key ends up on its owners and nowhere else. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Placement } from '../../p2p/ring/placement.ts';
@@ -29,7 +29,7 @@ test('TR-1 a joiner fetches first, then others drop their copies', () => {
   assert.ok([...lab.keys.values()].some((ref) => lab.holders(ref).includes('eve')));
 });
 
-test('TR-2 who joins takes new writes at once', () => {
+test('TR-2 a joining member receives new writes immediately', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, KEYS);
   lab.join('dan');
@@ -40,9 +40,9 @@ test('TR-2 who joins takes new writes at once', () => {
   settled(lab);
 });
 
-test('TR-2 who joins and misses a write gets a hint', () => {
+test('TR-2 a joining member that misses a write gets a hint', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
-  // Without two of the three, nothing can be complete: dan stays joining.
+  // With two of the three sources down, no fetch can complete, and dan stays in `joining`.
   lab.join('dan');
   lab.member('ben').crash();
   lab.member('cleo').crash();
@@ -102,7 +102,7 @@ test('TR-4 a changed n changes only its own bucket', () => {
   }
 });
 
-test('TR-15 what a change brings is owed as soon as it is known', () => {
+test('TR-15 new transfers are pending as soon as a change is known', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
   lab.fill(NOTES, KEYS);
   lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { n: 'all' } });
@@ -148,7 +148,7 @@ test('TR-5 a restored store is refilled before it answers', () => {
 test('TR-5 an incomplete store refuses reads and takes writes', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, 5);
-  // Without cleo it cannot be complete: ada alone is no majority.
+  // Without cleo the fetch cannot complete, because ada alone is not a majority.
   lab.member('cleo').crash();
   lab.restoreOldest('ben', true);
   lab.run(10_000);
@@ -221,7 +221,7 @@ test('TR-6 emptied stores do not trust each other', () => {
   assert.equal(lab.difference(), undefined);
 });
 
-test('TR-6 an emptied store that went on alone owes all to others who were there', () => {
+test('TR-6 a wiped store that came up alone refetches everything from returning peers', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, 10);
   lab.wipe('ben');
@@ -298,7 +298,7 @@ test('TR-8 a copy that its owners could not store stays', () => {
   assert.ok(!lab.holders(ref).includes(outside));
 });
 
-test('TR-9 a wrongly asked primary says so and shows its view', () => {
+test('TR-9 a member wrongly addressed as primary refuses and sends its view', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   lab.fill(NOTES, 20);
   const ref = [...lab.keys.values()].find((one) => !lab.primaries(one).includes('ben'));
@@ -478,7 +478,7 @@ test('AE-8 a damaged record is refused and replaced by others', () => {
   assert.ok(!isDeep, 'and so is its part of the tree');
 });
 
-test('AE-8 a damaged record that a peer reads is mended too', () => {
+test('AE-8 a damaged record that a peer reads is repaired too', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, 10);
   const { objects } = lab.member('ben').disk;

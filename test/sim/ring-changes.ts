@@ -1,6 +1,6 @@
 /**
- * Devices that are to keep more, less or nothing, that stand in several rooms, and that go for good: drawn in some
- * runs, from random sources of their own, so that everything else stays as it is drawn.
+ * Generates weights, zones and departures for some runs. They use their own random generators, so the rest of the plan
+ * is unaffected.
  */
 import type { SimOptions, Swarm } from './options.ts';
 import { NAMES } from './options.ts';
@@ -10,15 +10,15 @@ import type { ChurnStep } from './step.ts';
 const WEIGHTS = [0, 0, 0.5, 2, 4];
 const ZONES = ['a', 'b', 'c'];
 const CHANGES_MAX = 3;
-/** A leave takes some seconds; without one that is over by then, nobody comes back. */
+/** Leaving takes a few seconds. A return is skipped if the member has not left by then. */
 const AWAY_MAX_MS = 12_000;
 
 type Devices = Pick<SimOptions, 'weights' | 'zones'> & Pick<Swarm, 'ringChanges'>;
 
 interface How {
-  /** Nothing else that is drawn rests on members that stay: a cut between two, a copy of one. */
+  /** False if another part of the plan, such as a lasting cut or a clone, needs the members to stay. */
   readonly mayChange: boolean;
-  /** In all runs, in none, or as drawn. */
+  /** `true` for all runs, `false` for none, `undefined` to decide at random. */
   readonly isOn: boolean | undefined;
 }
 

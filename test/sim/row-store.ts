@@ -1,7 +1,4 @@
-/**
- * A store that answers what listing asks, in order, and counts the rows that it has to read for it.
- * Rows may be shared by many stores: only what is written here is kept here.
- */
+/** A store that answers listing queries in order and counts the rows it reads. Many stores may share the same rows. */
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
 import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';
@@ -21,10 +18,10 @@ export interface Row {
 type NamedEntry = Extract<StoreAnswer, { readonly kind: 'conflicts' }>['entries'][number];
 
 export class RowStore {
-  /** Rows of the store that were read to answer lists and conflicts. */
+  /** Rows read to answer list and conflict queries. */
   rowsRead = 0;
   readonly #rows = new Map<string, Row>();
-  /** By bucket and key; sorted when it is looked at. */
+  /** Ordered by bucket and key; sorted lazily. */
   #index: Row[] = [];
   #conflicts: Row[] = [];
   #isSorted = true;
@@ -139,7 +136,7 @@ interface Page {
   readonly isMine: (row: Row) => boolean;
 }
 
-/** The first row at the key, or after it. */
+/** The index of the first row at or after the key, or strictly after it if `isAfter`. */
 function firstAt(rows: readonly Row[], bucket: string, key: string, isAfter: boolean): number {
   let [low, high] = [0, rows.length];
   while (low < high) {
@@ -156,12 +153,12 @@ function named({ ref, entry }: Row): NamedEntry {
   return { bucket: ref.bucket, entry };
 }
 
-/** A key that nobody has written before. @param live Concurrent values; 0 = deleted. */
+/** Creates the row of a new key. @param live The number of concurrent values; 0 for a deletion. */
 export function makeRow(bucket: string, key: string, partitions: number, live = 1): Row {
   return rowOf(keyRef(bucket, key, partitions), EMPTY_OBJECT, 1, live);
 }
 
-/** The same key, written by somebody who had seen all of `before`, and whose clock goes backwards. */
+/** Overwrites a row with a write that has seen all of it but has an earlier timestamp. */
 export function writtenOver({ ref, object, entry }: Row, live = 1): Row {
   return rowOf(ref, decodeObject(object), 1 - entry.writtenAt, live);
 }

@@ -1,10 +1,10 @@
 /**
- * One run of a plan:
+ * Runs a plan in four phases:
  *
- *     safety     the plan's operations and faults; what must hold at every moment is looked at
- *     progress   all healed but one direction, in some runs: work goes on
- *     liveness   all healed: within a bound of virtual time the team has to agree
- *     judgement  everybody reads everything: nothing lost, nothing back, nothing left under way
+ *     safety     run the operations and faults, checking the invariants that must always hold
+ *     progress   in some runs, heal all but one direction and check that requests still succeed
+ *     liveness   heal everything; the team must converge within a bound of virtual time
+ *     judgement  read every key on every member: nothing is lost, revived or left in flight
  */
 import { keyRef } from '../../p2p/ring/position.ts';
 import { decoded } from './decoded.ts';
@@ -38,36 +38,36 @@ import type { TraceMode } from './trace.ts';
 import { demand, Violation } from './violation.ts';
 import { originOf } from '../../p2p/write-id.ts';
 
-/** Virtual time from healing until all primaries hold the same bytes and no hint is left. */
+/** Limit on the virtual time from healing until all primaries hold the same bytes and no hint is left. */
 const CONVERGED_WITHIN_MS = 120_000;
-/** A conflict whose turn was missed is looked for every ten minutes. */
+/** Members scan for missed conflicts every ten minutes. */
 const MERGED_WITHIN_MS = 11 * 60_000;
 const LOOK_EVERY_MS = 500;
-/** Requests under way when all is healed end first: their writes are still to come. */
+/** Time for the requests in flight at healing to finish, since they may still write. */
 const ENDING_MS = 8_000;
 const READING_MS = 6_000;
 
 export interface RunResult {
   readonly violation: Violation | undefined;
-  /** The same for the same run. */
+  /** A hash of the trace. Identical runs have the same hash. */
   readonly hash: number;
   readonly steps: number;
   readonly writes: number;
-  /** The part of them that members made by themselves. */
+  /** How many of the writes were auto-merges. */
   readonly merges: number;
-  /** Keys of which a deletion was forgotten. */
+  /** The number of keys with a reaped deletion. */
   readonly reaped: number;
-  /** Virtual ms from healing to agreement. */
+  /** Virtual ms from healing to convergence. */
   readonly convergedMs: number;
   readonly virtualMs: number;
-  /** Requests that had to succeed. */
+  /** The number of requests that were required to succeed. */
   readonly demanded: number;
   readonly peaks: Bounds['peaks'];
-  /** The end of the story, when it was kept. */
+  /** The last lines of the trace, if it was kept. */
   readonly tail: string;
 }
 
-/** A simulated team with everything that watches it. */
+/** A simulated team with all its checkers. */
 export class Run {
   readonly sim: Simulator;
   readonly history = new History(
@@ -130,7 +130,7 @@ export class Run {
     this.#bringingBack = new BringingBack(this.sim, history);
   }
 
-  /** All members start; steps are carried out from here on. */
+  /** Starts all members and the periodic checkers. */
   start(): void {
     this.sim.startAll();
     this.bounds.start();
@@ -141,7 +141,7 @@ export class Run {
     for (const step of steps) this.sim.queue.at(step.atMs, () => this.perform(step));
   }
 
-  /** Heals all and judges: progress, liveness, judgement. */
+  /** Heals all faults and runs the progress, liveness and judgement phases. */
   judge(): void {
     const { sim, history, faults, clients } = this;
     clients.isStopped = true;
@@ -160,12 +160,12 @@ export class Run {
       checkDeletions(history, shown);
       checkSiblings(history, shown, (bucket) => sim.running()[0]?.node?.core.team.isLatestOnly(bucket) === true);
     }
-    // Repair after the last read takes some writes, and may bring back a deletion that was being forgotten.
+    // Read repair after the last read causes more writes, and may restore a deletion that was being reaped.
     this.#agree(sim.queue.nowMs, 'reads made a difference: ');
     checkAtRest(sim);
   }
 
-  /** Versions that nobody disputes become one, and everybody gets it. */
+  /** Waits until non-conflicting versions are merged and the result has reached every member. */
   #merge(): void {
     const sinceMs = this.sim.queue.nowMs;
     for (
@@ -181,7 +181,7 @@ export class Run {
     if (this.sim.queue.nowMs > sinceMs) this.#agree(sinceMs, 'merges made a difference: ');
   }
 
-  /** Versions may come after their keys. */
+  /** Waits for earlier versions, which may arrive after their keys. */
   #remember(all: readonly Shown[]): void {
     const sinceMs = this.sim.queue.nowMs;
     const find = (): string | undefined =>
@@ -206,12 +206,12 @@ export class Run {
     }
   }
 
-  /** Now, whatever its time. */
+  /** Performs a step immediately, ignoring its `atMs`. */
   perform(step: Step): void {
     if (this.clients.isStopped) return;
     switch (step.type) {
       case 'operation':
-        // Another n is another ring for the bucket: who gains copies has to fetch them.
+        // Changing n changes the bucket's owners, and the new owners must fetch their copies.
         if (step.verb === 'set-bucket') this.faults.noticeChange();
         return this.clients.perform(step);
       case 'fault':
@@ -222,7 +222,7 @@ export class Run {
     }
   }
 
-  /** Reads every key at every member: with all healed, everybody has to answer. */
+  /** Reads every key on every member. With all faults healed, every read must succeed. */
   #readAll(): readonly Shown[] {
     const { sim, history } = this;
     let left = 0;
@@ -251,7 +251,7 @@ export class Run {
   }
 }
 
-/** What members show alike, as they should, is judged once. */
+/** Removes duplicates, so that members that show the same state are checked once. */
 function withoutRepeats(all: readonly Shown[]): readonly Shown[] {
   const textOf = (shown: Shown): string =>
     [...shown]

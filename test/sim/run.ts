@@ -1,14 +1,16 @@
 /**
+ * The simulator's command line:
+ *
  *     npm run sim -- seed 123 [--trace]          replays one run
  *     npm run sim -- sweep --first 1 --count 500 runs seeds in two processes
- *     npm run sim -- shrink 123                  cuts a failing run down to a scenario
- *     npm run sim -- mutants                     hunts each deliberate defect
- *     npm run sim:long -- --hours 8              goes on with fresh seeds
- *     npm run sim -- merkle                      what an exchange costs at 1,000 to 1,000,000 keys
+ *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
+ *     npm run sim -- mutants                     finds a seed that catches each mutant
+ *     npm run sim:long -- --hours 8              keeps running new seeds
+ *     npm run sim -- merkle                      cost of an exchange at 1,000 to 1,000,000 keys
  *     npm run sim -- gossip                      rounds and bytes in teams of 10 to 10,000
- *     npm run sim -- coverage                    what a page of a list costs at 1,000 to 100,000 keys
- *     npm run sim -- team                        what a save, a minute at rest and a return cost in teams of 3 to 50
- *     npm run sim -- placement                   how evenly copies lie, and how many a join moves
+ *     npm run sim -- coverage                    cost of a list page at 1,000 to 100,000 keys
+ *     npm run sim -- team                        cost of a save, an idle minute and a catch-up in teams of 3 to 50
+ *     npm run sim -- placement                   evenness of copies, and how many a join moves
  *
  * Each command is a file in `commands/` that exports `main`.
  */

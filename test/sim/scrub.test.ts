@@ -1,4 +1,4 @@
-/** Records that nobody reads are looked at all the same, on simulated disks. */
+/** The scrub checks records that are never read, here on simulated disks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';
@@ -48,7 +48,7 @@ test('AE-9 a damaged unique record stays refused and counts once', () => {
   assert.equal(read?.kind, 'unreachable', 'and nobody takes it for a key that never was');
 });
 
-test('AE-9 a wrong leaf is recounted, and lacking records fetched', () => {
+test('AE-9 a wrong leaf is recounted, and missing records are fetched', () => {
   const { lab, ids } = filled();
   const { disk } = lab.member('ben');
   disk.objects.delete(ids[5] ?? '');
@@ -56,7 +56,7 @@ test('AE-9 a wrong leaf is recounted, and lacking records fetched', () => {
   assert.deepEqual(counts(lab, 'ben'), { found: 0, mended: 0, refused: 0 }, 'no record was damaged');
 });
 
-test('AE-13 a device leaves no rows behind that the other disk has lost', () => {
+test('AE-13 a leaving device hands off rows that the other disk has lost', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' }, config: { scrubIntervalMs: 3_600_000 } });
   lab.fill(NOTES, 12);
   lab.until('both have all', () => lab.difference() === undefined);

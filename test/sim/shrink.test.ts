@@ -1,4 +1,4 @@
-/** A failing run is cut down to a scenario that fails in the same way when it is played. */
+/** Shrinking turns a failing run into a scenario that fails in the same way. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playScenario } from '../scenarios/scenario.ts';
@@ -29,6 +29,6 @@ test('a lost sibling shrinks to two writes that replay', () => {
   assert.match(playScenario(planText(small)), /^judge\n----\nall holds$/m);
 });
 
-test('a run that holds is not cut down', () => {
+test('a passing run is not shrunk', () => {
   assert.equal(shrunkText(1, { more: {}, tamper: () => ({}), withinMs: 1 }), undefined);
 });

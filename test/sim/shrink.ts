@@ -1,7 +1,7 @@
 /**
- * Cuts a failing plan down (delta debugging, Zeller and Hildebrandt, "Simplifying and Isolating
- * Failure-Inducing Input", 2002, section 3): steps go, in halves, quarters and one by one, then
- * what makes the run noisy, as long as the same invariant still breaks.
+ * Shrinks a failing plan by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
+ * Input", 2002, section 3). It removes steps in halves, quarters and so on down to single steps, and then noisy
+ * options, as long as the same invariant still fails.
  */
 import { performance } from 'node:perf_hooks';
 import type { SimOptions } from './options.ts';
@@ -17,7 +17,7 @@ export interface Shrunk {
   readonly runs: number;
 }
 
-/** Options that make a run noisy, each tried without. */
+/** Options that add noise to a run. The shrinker tries to reset each one. */
 const NOISE: readonly (keyof SimOptions)[] = [
   'loss',
   'duplication',
@@ -34,7 +34,7 @@ const NOISE: readonly (keyof SimOptions)[] = [
   'zones',
 ];
 
-/** @param withinMs real time. */
+/** @param withinMs Time limit, in real time. */
 export function shrink(plan: Plan, tamper: () => Tamper, withinMs: number): Shrunk {
   const deadlineMs = performance.now() + withinMs;
   let best: Shrunk = { plan, result: runPlan(plan, tamper()), runs: 1 };
@@ -83,7 +83,7 @@ function calm(current: () => Plan, attempt: (candidate: Plan) => boolean): void 
   if (buckets.length < options.buckets.length) change({ buckets });
   while (current().options.members > 1) {
     const { members, released } = current().options;
-    // Members of the first release alone merge nothing: that would be another failure.
+    // A team of only first-release members merges nothing, which would be a different failure.
     if (NAMES.slice(0, members - 1).every((name) => released.includes(name))) return;
     change({ members: members - 1 });
     if (current().options.members === members) return;

@@ -1,4 +1,4 @@
-/** QP-22: how many siblings a user's writes may make of one key. */
+/** QP-22: the limit on the siblings that client writes may create for one key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';

@@ -32,7 +32,7 @@ import type { Tamper } from './tamper.ts';
 import type { TraceMode } from './trace.ts';
 import { Trace } from './trace.ts';
 
-/** A disk of a few keys is looked at every few seconds. */
+/** Simulated disks hold few keys, so they are scrubbed every few seconds. */
 const SCRUB = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
 const REAP_EVERY_MS = 500;
 const START_OF_TIME_MS = Date.UTC(2026, 0, 1);
@@ -42,7 +42,7 @@ interface MetaRow {
   readonly bytes: Uint8Array;
 }
 
-/** A key of the store, with what is offered of it. */
+/** A record of an archived store that is offered for restoring. */
 export interface Offered {
   readonly bucket: string;
   readonly key: string;
@@ -51,20 +51,20 @@ export interface Offered {
 
 export interface Watch {
   readonly object: (process: string, ref: KeyRef, bytes: Uint8Array, isHint: boolean) => void;
-  /** A disk lost a record, or all. */
+  /** Called when a disk loses a record, or everything. */
   readonly loss: (process: string, keyId: string | undefined) => void;
-  /** A disk gave up a key that others keep, or a deletion that everybody forgets. */
+  /** Called when a disk drops a key that it handed off, or a reaped deletion. */
   readonly drop: (process: string, keyId: string, object: KeyObject) => void;
-  /** A folder goes away for good, and with it what it knew of the key that is nowhere else. */
+  /** Called for each key of a folder that is retired. Writes that exist nowhere else are lost with the folder. */
   readonly takenAway: (keyId: string, known: CausalContext, isElsewhere: (dot: Dot) => boolean) => void;
-  /** Its store is set aside, and these records of it are offered to people. */
+  /** Called when a store is archived, with the records offered to the user for restoring. */
   readonly aside: (process: string, records: readonly Offered[]) => void;
   readonly notice: (process: string, notice: Notice) => void;
   readonly started: (process: string) => void;
   readonly stepped: (process: string, effects: number) => void;
 }
 
-/** For those who look at the team themselves. */
+/** No-op callbacks, for tests that inspect the team directly. */
 export const UNWATCHED: Watch = {
   object: () => undefined,
   loss: () => undefined,
@@ -83,18 +83,18 @@ export class Simulator {
   readonly trace: Trace;
   readonly network: Network;
   readonly team: Team;
-  /** Those who have joined, whether they run or not. */
+  /** All members that have joined, whether running or not. */
   readonly members = new Map<string, SimMember>();
-  /** Copied data folders that were started beside the original. */
+  /** Cloned data folders that run alongside their originals. */
   readonly clones = new Map<string, SimMember>();
   readonly machines = new Map<string, string>();
-  /** The contexts of deletions that some member has forgotten, and when it did, by key. */
+  /** The context and time of each reaped deletion, by key. */
   readonly forgotten = new Map<string, { readonly atMs: number; readonly context: CausalContext }[]>();
-  /** Earlier versions that went with a lost device, by key and dot. */
+  /** Earlier versions that were lost with a device, by key and dot. */
   readonly lostVersions = new Set<string>();
-  /** Names of those who are gone. */
+  /** Names of retired members. */
   readonly gone = new Set<string>();
-  /** Members have come, gone or changed. */
+  /** True once a member has joined, left or changed weight. */
   hasRingChanged = false;
   readonly #founders: readonly MemberRecord[];
   #clones = 0;
@@ -150,10 +150,10 @@ export class Simulator {
 
   join(name: string): void {
     if (this.members.has(name)) return;
-    // An invite says who is there, and a device that comes back what is known of it.
+    // An invitation lists the current members, and gives a returning device its own last record.
     const introduced = this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all();
     if (introduced === undefined) return;
-    // It has another disk then.
+    // A returning member gets a new disk.
     const member = this.#make(
       name,
       'joining',
@@ -164,7 +164,7 @@ export class Simulator {
     member.start();
   }
 
-  /** It is gone, with all that it has. */
+  /** Removes a member and its disk from the simulation. */
   retire(member: SimMember): void {
     this.gone.add(member.name);
     member.retire();
@@ -172,7 +172,7 @@ export class Simulator {
     this.network.remove(member.name);
   }
 
-  /** It starts again, and is to keep more or less from now on. */
+  /** Changes a member's weight, and restarts the member if it is running. */
   weigh(name: string, weight: number): void {
     const member = this.members.get(name);
     if (member === undefined) return;
@@ -182,17 +182,17 @@ export class Simulator {
     member.start();
   }
 
-  /** Some member has run twice. */
+  /** True if any member has been cloned. */
   get hadClones(): boolean {
     return this.#clones > 0;
   }
 
-  /** Folders that were copied so far. */
+  /** The number of data folders cloned so far. */
   get copied(): number {
     return this.#clones;
   }
 
-  /** The data folder of a member is copied and started as well, on a machine beside it. */
+  /** Copies a member's data folder and starts the copy on another machine. */
   startClone(name: string): void {
     const process = cloneOf(name);
     if (this.clones.has(process)) return;
@@ -205,9 +205,9 @@ export class Simulator {
   }
 
   /**
-   * One of the two folders goes on: the member's own, unless the team has gone on with the copy, and would
-   * have the other set aside. To take both away would be to take the last copy of what they held; what only the
-   * one that goes has goes with it.
+   * Retires one of the two folders. The original survives, unless the team has moved on with the clone and would
+   * archive the original; losing both could destroy the last copy of their data. Writes that only the retired folder
+   * has are lost.
    */
   endClone(name: string): void {
     const process = cloneOf(name);
@@ -220,13 +220,13 @@ export class Simulator {
     this.clones.delete(process);
     this.network.remove(process);
     if (!keepsCopy) return;
-    // First its own disk is lost: what comes in its place may be older, and is nothing that comes back.
+    // Report the original disk as lost first, so that the clone's possibly older state does not count as revived data.
     member.restore(clone.disk.image());
     for (const { ref, bytes } of clone.disk.objects.values()) this.#watch.object(name, ref, bytes, false);
     member.start();
   }
 
-  /** Keys that only this disk has. Nobody has to have those that the team has forgotten. */
+  /** Reports the writes that only this disk has. Reaped writes need no other copy. */
   #takeAway(taken: Disk, inItsPlace: readonly Disk[]): void {
     const others = [
       ...inItsPlace,
@@ -240,13 +240,13 @@ export class Simulator {
     }
   }
 
-  /** Is the disk from before something that the team has forgotten since? It will be set aside. */
+  /** True if the disk predates a tombstone collection, and will therefore be archived. */
   isBehind({ disk }: SimMember): boolean {
     const fences = [...this.members.values()].map((member) => horizonOf(member.disk).minEpoch);
     return horizonOf(disk).raised < Math.max(...fences);
   }
 
-  /** A reaping that others have raised their horizon for may still be sealed: then this disk turns out to be from before it. */
+  /** True if other members have raised their horizon for a collection that, once sealed, this disk would predate. */
   mayFallBehind({ disk }: SimMember): boolean {
     const raised = [...this.members.values()].map((member) => horizonOf(member.disk).raised);
     return horizonOf(disk).raised < Math.max(...raised);
@@ -257,7 +257,7 @@ export class Simulator {
     return member !== undefined && this.isBehind(member);
   }
 
-  /** Was the deletion of this write, or this deletion, forgotten by then? */
+  /** True if, by `byMs`, a deletion that had this dot or had seen it was reaped. */
   isForgotten(keyId: string, dot: Dot, byMs = Infinity): boolean {
     return this.forgotten.get(keyId)?.some(({ atMs, context }) => atMs <= byMs && covers(context, dot)) === true;
   }
@@ -277,7 +277,7 @@ export class Simulator {
     return member !== undefined && member.isRunning && !member.isFrozen;
   }
 
-  /** A new connection first shows who somebody is, and who let them in. */
+  /** On a new connection, a member first presents its identity and admission. */
   #introduce(to: string, from: string): void {
     const roster = this.process(from)?.node?.core.team.roster;
     const identity = identityOf(from);
@@ -285,7 +285,7 @@ export class Simulator {
       this.process(to)?.feed({ kind: 'credentials', from: identity, bytes: roster.credentials(identity) });
   }
 
-  /** @param diskName No two disks share one: actors and lives are named after it. */
+  /** @param diskName Must be unique, because actors and boots are named after it. */
   #make(
     process: string,
     firstStatus: OwnStatus,
@@ -337,7 +337,7 @@ export class Simulator {
       broadcast: (frame) => this.network.broadcast(process, frame),
       drop: (peer) => this.network.drop(process, peer),
       stopped: () => this.network.stopped(process),
-      // A copy may have agreed to forget something in the name of both; the folder that is set aside keeps what it has.
+      // A clone may have consented to a collection for both folders, so an archived folder's writes are not restored.
       settingAside: (writes) => {
         if (this.hadClones) this.#takeAway(disk, []);
         else this.#watch.aside(process, offeredOf(this.team, disk, writes));
@@ -355,7 +355,7 @@ export class Simulator {
     });
   }
 
-  /** The founders have been a team for long: each has everything that it is to keep. */
+  /** The ledger of an established team: every founder holds all its partitions. */
   #wholeLedger(): MetaRow {
     const current = new Placement(this.#founders, this.options.partitions);
     const classes = new Map(this.options.buckets.map(({ name, settings }) => [name, classOf(settings.n)]));
@@ -401,7 +401,7 @@ function horizonOf(disk: Disk): { readonly raised: number; readonly minEpoch: nu
   return { raised: reader.varint(), minEpoch: reader.varint() };
 }
 
-/** Looked for often where days are short. */
+/** With short days, members check for reapable deletions more often. */
 function reapingOf({ reapDayMs, reapQuietMs }: SimOptions): Partial<NodeConfig> {
   const isShort = reapDayMs < DEFAULT_CONFIG.dayMs;
   return { dayMs: reapDayMs, reapQuietMs, reapIntervalMs: isShort ? REAP_EVERY_MS : DEFAULT_CONFIG.reapIntervalMs };

@@ -1,4 +1,4 @@
-/** WR-8: a large object on a slow link is waited for while it gets on, and is not sent again meanwhile. */
+/** WR-8: while a large object makes progress on a slow link, it neither times out nor is resent. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Message } from '../../p2p/wire/message.ts';
@@ -6,7 +6,7 @@ import { Lab } from './lab.ts';
 
 const MIB = 1024 * 1024;
 const BYTES = 3 * MIB;
-/** It takes 48 seconds. */
+/** At this rate the object takes 48 seconds. */
 const BYTES_A_SECOND = MIB / 16;
 
 function isLarge(message: Message): boolean {
@@ -31,7 +31,7 @@ test('WR-8 a slow link delivers each missed object once', () => {
   assert.ok(most <= 2 && came.length <= 6, `a hint, and an exchange begun by either side: ${came.join(', ')}`);
 });
 
-test('TR-11 a slow large transfer is no standstill', () => {
+test('TR-11 a slow large transfer does not count as stalled', () => {
   const lab = new Lab({
     up: ['ada', 'ben', 'cleo'],
     buckets: { everywhere: 'all' },

@@ -1,4 +1,4 @@
-/** QP: who is slow, or silent, costs a request some time and nothing else. */
+/** QP: a slow or silent peer delays a request but does not make it fail. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -8,7 +8,7 @@ import { Lab, PARTITIONS } from './lab.ts';
 const NOTES = 'notes';
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
-/** A key that ada keeps, and the members that its list names after her. */
+/** A key that ada owns, with another of its primaries and its fallbacks. */
 function keyOfAda(lab: Lab): { readonly ref: KeyRef; readonly silent: string; readonly standIns: readonly string[] } {
   const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
     lab.primaries(one).includes('ada'),
@@ -19,7 +19,7 @@ function keyOfAda(lab: Lab): { readonly ref: KeyRef; readonly silent: string; re
 }
 
 for (const kind of ['get', 'put'] as const) {
-  test(`QP-12 a ${kind} goes on past a silent stand-in`, () => {
+  test(`QP-12 a ${kind} moves on past a silent fallback`, () => {
     const lab = new Lab({ up: TEAM });
     const { ref, silent, standIns } = keyOfAda(lab);
     lab.put(NOTES, ref.key, 'x');
@@ -42,7 +42,7 @@ for (const kind of ['get', 'put'] as const) {
   });
 }
 
-test('QP-3 two empty stand-ins of one primary are one answer', () => {
+test('QP-3 two empty fallbacks for one primary count as one reply', () => {
   const lab = new Lab({ up: TEAM });
   const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find(
     (one) => lab.core('ada').team.placement.preferenceList(one.partition, 3).fallbacks[1] === 'ada',
@@ -53,13 +53,13 @@ test('QP-3 two empty stand-ins of one primary are one answer', () => {
   lab.run(1_000);
   lab.member(away).crash();
   lab.run(10_000);
-  // Both of the other owners are slower than the stand-in and the own disk, which have nothing.
+  // Both remaining owners are slower than the fallback and the local disk, which do not have the key.
   for (const name of present) lab.member(name).disk.slowness = 200;
   const read = lab.ask('ada', { kind: 'get', bucket: NOTES, key: ref.key, r: 'quorum' });
   assert.ok(read?.kind === 'read' && read.siblings.length === 1, JSON.stringify(read));
 });
 
-test('QP-12 others answer a read whose own disk hangs', () => {
+test('QP-12 peers answer a read when the local disk hangs', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const { ref } = keyOfAda(lab);
   lab.put(NOTES, ref.key, 'x');
@@ -68,7 +68,7 @@ test('QP-12 others answer a read whose own disk hangs', () => {
   assert.ok(read?.kind === 'read' && read.siblings.length === 1, JSON.stringify(read));
 });
 
-test('QP-11 a base behind a hung disk is sought in time', () => {
+test('QP-11 looking up a merge base on a hung disk does not time out the read', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const { ref } = keyOfAda(lab);
   const first = lab.put(NOTES, ref.key, 'base');
@@ -92,7 +92,7 @@ test('QP-11 a base behind a hung disk is sought in time', () => {
   assert.ok(slow?.kind === 'read' && slow.siblings.length === 2 && slow.base !== undefined, JSON.stringify(slow));
   assert.ok(lab.queue.nowMs - askedMs < 1_100);
   lab.onMessage = (_from, to, message) => {
-    // The others fall silent as soon as the values are there.
+    // Silence the peers as soon as the values have arrived.
     if (to === 'ada' && message.kind === 'read-reply' && message.object !== undefined)
       for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
   };

@@ -1,10 +1,10 @@
-/** TR-13: no single source, and no debt that stays open, keeps a member from what others would give it. */
+/** TR-13: neither a stalled source nor an unfinished transfer keeps a member from fetching from other peers. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeMessage } from '../../p2p/wire/codec.ts';
 import { Lab } from './lab.ts';
 
-/** It lives, and says nothing of its trees, as where a disk cannot be read. */
+/** Keeps a member alive but makes it ignore tree requests, as if its disk were unreadable. */
 function mute(lab: Lab, name: string, to: string): void {
   const member = lab.member(name);
   const receive = member.receive.bind(member);
@@ -14,7 +14,7 @@ function mute(lab: Lab, name: string, to: string): void {
 }
 
 for (const silent of ['ada', 'ben', 'cleo']) {
-  test(`TR-13 a member joins though ${silent} lives and gives nothing`, () => {
+  test(`TR-13 a member joins although ${silent} is alive but sends no data`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
     lab.fill('notes', 60);
     mute(lab, silent, 'eve');
@@ -23,7 +23,7 @@ for (const silent of ['ada', 'ben', 'cleo']) {
   });
 }
 
-test('TR-13 an unpaid debt does not stop other transfers', () => {
+test('TR-13 an unfinished transfer does not block other transfers', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill('notes', 40);
   lab.run(20_000);
@@ -43,7 +43,7 @@ test('TR-13 an unpaid debt does not stop other transfers', () => {
       contentType: '',
       w: 1,
     });
-  // Before it has left a hint for eve.
+  // Crash ada before she stores a hint for eve.
   lab.member('ada').crash();
   lab.run(500);
   undo();

@@ -1,5 +1,5 @@
 /**
- * Steps and options as one line of text each, the language of `test/scenarios`:
+ * Prints and parses steps and options in the line format of `test/scenarios`:
  *
  *     team 5 seed=17 loss=0.1
  *     bucket notes n=3 r=quorum w=all lww
@@ -7,7 +7,7 @@
  *     at 2 partition ada ben / cleo for=3.5
  *     at 4 join fay
  *
- * Printing and reading are each other's inverse, so a failing run is a file that plays again.
+ * Printing and parsing are inverses, so a failing run can be saved to a file and replayed.
  */
 import type { BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
 import type { SimBucket, SimOptions } from './options.ts';
@@ -16,7 +16,7 @@ import type { ChurnKind, Operation, Plan, Step, Verb } from './step.ts';
 import { FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { CHURN_KINDS } from './step.ts';
 
-/** A line in words: those with `=` by name. */
+/** A line split into plain words and `name=value` pairs. */
 export interface Words {
   readonly plain: readonly string[];
   readonly named: ReadonlyMap<string, string>;
@@ -48,7 +48,7 @@ const SETTINGS: BucketSettings = {
   historyDays: 30,
 };
 
-/** Options that are numbers, by their word. */
+/** The numeric options, by their name in a scenario. */
 const NUMBERS = {
   seed: 'seed',
   joiners: 'joiners',
@@ -85,7 +85,7 @@ export function planText({ options, steps }: Plan): string {
   ].join('\n');
 }
 
-/** Without its time. */
+/** Prints a step without its time. */
 export function stepText(step: Step): string {
   switch (step.type) {
     case 'churn':
@@ -102,7 +102,7 @@ export function stepText(step: Step): string {
   }
 }
 
-/** @returns `undefined` when the line is no step. */
+/** @returns `undefined` if the line is not a step. */
 export function parseStep(atMs: number, { plain, named }: Words): Step | undefined {
   const [kind = '', ...who] = plain;
   if (CHURN_KINDS.includes(kind as ChurnKind))
@@ -121,7 +121,7 @@ export function parseStep(atMs: number, { plain, named }: Words): Step | undefin
   return VERBS.includes(kind as Verb) ? parseOperation(atMs, { plain, named }) : undefined;
 }
 
-/** `named` settings and the words `strict` and `lww`. */
+/** Parses bucket settings from `name=value` pairs and flags such as `strict` and `lww`. */
 export function parseSettings({ plain, named }: Words): Partial<BucketSettings> {
   const [n, r, w] = ['n', 'r', 'w'].map((name) => quorumOf(named.get(name)));
   const historyVersions = numberOf(named, 'history');
@@ -141,7 +141,7 @@ export function parseBucket(words: Words): SimBucket {
   return { name: words.plain[1] ?? DEFAULT_BUCKET, settings: { ...SETTINGS, ...parseSettings(words) } };
 }
 
-/** `team 5 …`. Without bucket lines there is one bucket, of the settings that the line names. */
+/** Parses a `team 5 …` line. Without `bucket` lines, there is one bucket with the settings given on this line. */
 export function parseTeam(words: Words): SimOptions {
   const { plain, named } = words;
   const numbers = Object.entries(NUMBERS).flatMap(([word, name]) =>

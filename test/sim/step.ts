@@ -1,4 +1,4 @@
-/** One thing that happens in a run, at its time: an operation of a client, a fault, a member that joins. */
+/** The timed steps of a run: client operations, faults and ring changes. */
 import type { BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
 import type { FaultKind } from './fault-kinds.ts';
 import type { SimOptions } from './options.ts';
@@ -9,9 +9,9 @@ export interface FaultStep {
   readonly kind: FaultKind;
   /** Members, with `/` between groups. */
   readonly who: readonly string[];
-  /** Until it ends; `undefined` = until all is healed. */
+  /** Duration; `undefined` lasts until the final healing. */
   readonly forMs: number | undefined;
-  /** A rate, a factor, a period, an age or a jump, by the kind. */
+  /** A rate, factor, period, age or clock jump, depending on the kind. */
   readonly amount: number | undefined;
 }
 
@@ -37,24 +37,30 @@ export interface Operation {
   readonly member: string;
   readonly bucket: string;
   readonly key: string;
-  /** Value of a write, and its id. */
+  /** The value of a write, which is also its id. */
   readonly value: string;
-  /** The context is kept under this name. */
+  /** The name under which the returned context is saved. */
   readonly as: string | undefined;
-  /** The context kept under this name goes with the write. */
+  /** The name of the saved context to send with the write. */
   readonly seen: string | undefined;
   readonly w: WriteQuorumSpec | undefined;
   readonly r: QuorumSpec | undefined;
   readonly timeoutMs: number | undefined;
   readonly sloppy: boolean | undefined;
-  /** A write that got no yes is tried again, under the same id. */
+  /** How often an unacknowledged write is retried with the same id. */
   readonly retries: number;
-  /** The client gives the write an id. Without one only its coordinator can tell it from another, and the client never tries again. */
+  /**
+   * True if the client supplies a write id. Without one, only the coordinator can identify the write, and the client
+   * never retries.
+   */
   readonly hasId: boolean;
   readonly settings: Partial<BucketSettings> | undefined;
 }
 
-/** A change of the ring. One line here and one in `churn.ts` add another: the text and the shrinking follow. */
+/**
+ * The kinds of ring change. To add one, extend this list and `churn.ts`; printing, parsing and shrinking need no
+ * change.
+ */
 export const CHURN_KINDS = ['join', 'leave', 'return', 'lose', 'weigh'] as const;
 export type ChurnKind = (typeof CHURN_KINDS)[number];
 

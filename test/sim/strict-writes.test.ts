@@ -1,4 +1,4 @@
-/** QP-5, QP-8, TR-9: whatever view of the ring a strict write meets with, primaries alone are counted. */
+/** QP-5, QP-8, TR-9: a strict write counts only primaries, even if members disagree about the ring. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
@@ -11,7 +11,7 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 const REF = keyRef('notes', 'k', PARTITIONS);
 const TEXT = new TextEncoder().encode('v');
 
-/** Two of five members keep no copy of the key. */
+/** A team of five, of which two do not own the key. */
 function team(): {
   readonly lab: Lab;
   readonly primaries: readonly string[];
@@ -25,7 +25,7 @@ function team(): {
   return { lab, primaries, others: [one, other] };
 }
 
-/** Takes the members for the whole team, until it is undone. */
+/** Makes `name` believe that the ring consists of `members` only. Returns a function that undoes this. */
 function believe(lab: Lab, name: string, members: readonly string[]): () => void {
   const core = lab.core(name);
   const { placement, pendingPlacement } = core.team;

@@ -1,6 +1,6 @@
 /**
- * What one seed is like (swarm testing, Groce et al., 2012): each run leaves some kinds of faults
- * and of operations out, because what is always there hides what others would show.
+ * Generates the options for one seed (swarm testing, Groce et al., 2012). Each run omits some kinds of faults and
+ * operations, because a feature that is always on can mask the bugs that others would expose.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
 import { asFolder, drawFolder, drawLoss } from './folders.ts';
@@ -11,7 +11,7 @@ import { SeededRandom } from './random.ts';
 import { drawDevices } from './ring-changes.ts';
 import type { FaultKind } from './fault-kinds.ts';
 
-/** How likely a kind is on, and the mean time between two. */
+/** For each kind of fault: the probability that it is enabled, and the range of its mean interval. */
 const LIKELY: Readonly<Record<FaultKind, { readonly chance: number; readonly everyMs: readonly [number, number] }>> = {
   crash: { chance: 0.3, everyMs: [2_000, 15_000] },
   'power-loss': { chance: 0.35, everyMs: [2_000, 15_000] },
@@ -38,25 +38,27 @@ const LIKELY: Readonly<Record<FaultKind, { readonly chance: number; readonly eve
 };
 
 export interface DrawMore {
-  /** Kinds that are on whatever is drawn, at this mean time. */
+  /** Fault kinds that are always enabled, with their mean interval. */
   readonly faults?: Partial<Readonly<Record<FaultKind, number>>>;
-  /** Kinds that are off: a seed may be older than they are. */
+  /** Fault kinds that are disabled, for replaying seeds that predate them. */
   readonly without?: readonly FaultKind[];
   readonly settings?: boolean;
   readonly joins?: boolean;
-  /** And histories. */
+  /** Controls history requests too. */
   readonly exports?: boolean;
   /** Joiners crash within a second of their join. */
   readonly joinerCrashes?: boolean;
-  /** Everybody writes one key, mostly unread: in few runs, in all (`true`) or in none (`false`). */
+  /**
+   * All clients write one key, mostly blindly. `true` enables this in all runs, `false` in none; by default, in a few.
+   */
   readonly crowds?: boolean;
-  /** Texts that members merge by themselves: the same. */
+  /** Auto-merged texts. Values as for `crowds`. */
   readonly papers?: boolean;
   /** Deletions are reaped within seconds. */
   readonly reaping?: boolean;
-  /** Weights, zones, and members that go: the same as `crowds`. */
+  /** Weights, zones and departures. Values as for `crowds`. */
   readonly devices?: boolean;
-  /** A folder as a window makes it: the same. */
+  /** A folder with the window's settings. Values as for `crowds`. */
   readonly folders?: boolean;
 }
 
@@ -84,7 +86,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     heat: random.pick([0, 0, 0.5, 0.9]),
     clients: random.between(2, 5),
     thinkMs: random.pick([50, 300, 1_000]),
-    // Not every n goes with two that acknowledge.
+    // Settings stay fixed with a folder, because w = 2 is not valid for every n.
     mix: drawMix(new SeededRandom(seed, 'mix'), more.settings !== false && !hasFolder, isReaping),
     safetyMs: random.pick([5_000, 10_000, 20_000]) * (isReaping ? 2 : 1),
     dotLease: random.pick([2, 8, 1_000]),
@@ -132,7 +134,7 @@ function drawRates(seed: number, without: readonly FaultKind[] = []): Swarm['fau
   return rates;
 }
 
-/** Where deletions are reaped, there have to be some that nobody writes over. */
+/** Runs with reaping delete more often, so that some deletions are never overwritten. */
 function drawMix(random: SeededRandom, hasSettings: boolean, isReaping: boolean): Mix {
   return {
     get: random.pick([1, 3, 5]),
@@ -145,19 +147,19 @@ function drawMix(random: SeededRandom, hasSettings: boolean, isReaping: boolean)
   };
 }
 
-/** In few runs: each takes time of members that others are to find busy or not. */
+/** Few runs have exports, because their load changes how busy the members are for other requests. */
 function drawExports(random: SeededRandom): number {
   return random.chance(0.2) ? random.between(1, 5) : 0;
 }
 
-/** People look back where they have written much. */
+/** The number of history requests in a run. */
 function drawHistories(random: SeededRandom): number {
   return random.chance(0.3) ? random.between(1, 8) : 0;
 }
 
 /**
- * One key for all, and far more siblings of it than a merge remembers replaced writes (`REPLACED_MAX`). Where few
- * writes have ids, it has to remember each of them; where all have, which are the latest.
+ * All clients write one key, creating far more siblings than the replaced write ids that a merge remembers
+ * (`REPLACED_MAX`). If few writes have ids, the merge must remember them all; if all have ids, it must keep the latest.
  */
 function drawCrowd(random: SeededRandom, isOn: boolean | undefined): Partial<Swarm> {
   const isDrawn = random.chance(0.06);
@@ -178,7 +180,7 @@ function drawJoiners(random: SeededRandom, members: number, isOn: boolean): numb
   return isOn && random.chance(0.2) ? Math.min(random.between(1, 2), NAMES.length - members) : 0;
 }
 
-/** The pause is longer than what is under way while all is well, so that nothing is refused by it. */
+/** The quiet period outlasts any request in a healthy team, so it causes no refusals. */
 function drawReaping(random: SeededRandom, isOn: boolean): Pick<Swarm, 'reapDayMs' | 'reapQuietMs'> {
   const [reapDayMs, reapQuietMs] = [random.pick([1, 10, 50]), random.pick([2_000, 2_000, 4_000])];
   return random.chance(0.4) || isOn ? { reapDayMs, reapQuietMs } : { reapDayMs: QUIET.reapDayMs, reapQuietMs };
@@ -191,7 +193,10 @@ function drawCut(random: SeededRandom, members: number): string | undefined {
   return `${NAMES[from]} ${NAMES[to]}`;
 }
 
-/** None, a hint or two, a handful, or more than there will be. Under a lasting cut work hangs on stand-ins that have room. */
+/**
+ * The hint limit: no hints, one or two, a handful, or effectively unlimited. Under a lasting cut, progress depends on
+ * fallbacks accepting hints.
+ */
 function drawHintRoom(random: SeededRandom): number {
   return random.chance(0.2) ? random.pick([0, 300, 1_000]) : QUIET.hintBytesMax;
 }

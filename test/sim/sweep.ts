@@ -1,4 +1,4 @@
-/** Runs seeds one after another, here. */
+/** Runs one seed in this process. */
 import { drawPlan } from './plan.ts';
 import type { RunResult } from './run-plan.ts';
 import { runPlan } from './run-plan.ts';

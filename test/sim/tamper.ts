@@ -1,4 +1,4 @@
-/** Places where a test can break the system on purpose, to see that the checkers notice. */
+/** Hooks with which a test breaks the system on purpose, to verify that the checkers notice. */
 import type { Command } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now } from '../../p2p/kernel/events.ts';
 import type { Node } from '../../p2p/node/node.ts';
@@ -13,8 +13,8 @@ export interface Tamper {
   readonly effects?: (effects: readonly Effect[]) => readonly Effect[];
   readonly event?: (event: Event) => Event | undefined;
   readonly now?: (now: Now) => Now;
-  /** The write of a member that merges by itself. */
+  /** Alters the write of an auto-merge. */
   readonly merge?: (put: PutCommand, member: string) => PutCommand;
-  /** Called with each node before its first step: a test may replace parts of it. */
+  /** Called with each node before its first step, so that a test can replace parts of it. */
   readonly node?: (node: Node) => void;
 }

@@ -1,8 +1,8 @@
 /**
- *     npm run sim -- team [members …] [--changes N]
+ * npm run sim -- team [members …] [--changes N]
  *
- * What a bucket costs that is on every device: a save, a minute at rest, and the return of a member that
- * missed many changes. Bytes are those of all frames by the real codec, before encryption.
+ * Measures the cost of a bucket that is replicated to every device: one save, one idle minute, and the catch-up of a
+ * member that missed many changes. Bytes cover all frames as encoded by the real codec, before encryption.
  */
 import { performance } from 'node:perf_hooks';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
@@ -16,16 +16,16 @@ import { Lab } from './lab.ts';
 
 const VALUE_BYTES = 1_024;
 const SAVES = 20;
-/** Fewer than a team has by default: placing fifty members fifty times takes longer than all else. */
+/** Fewer than the default, because computing the placement on each of fifty members would dominate the run time. */
 const PARTITIONS = 64;
 const MINUTE_MS = 60_000;
-/** A return that takes longer has failed. */
+/** A catch-up that takes longer counts as failed. */
 const RETURN_MS = 30 * MINUTE_MS;
 
 export interface Traffic {
   readonly messages: number;
   readonly bytes: number;
-  /** Time of this process, which runs all members. */
+  /** CPU time of this process, which runs all members. */
   readonly processorMs: number;
 }
 
@@ -33,11 +33,11 @@ export interface TeamCost {
   readonly members: number;
   /** Traffic of one save, without gossip. */
   readonly save: Traffic;
-  /** Traffic of one save while two of five members are away, and the hints that it left here. */
+  /** Traffic of one save while two in five members are offline, and the hints that it stored locally. */
   readonly saveUnderAbsence: Traffic & { readonly hints: number };
-  /** Traffic of one member. */
+  /** Traffic per member in an idle minute. */
   readonly idleMinute: Traffic;
-  /** Traffic of all, until the returned member has everything. */
+  /** Traffic of the whole team until the returning member has caught up. */
   readonly back: Traffic & { readonly tookMs: number };
 }
 
@@ -83,7 +83,10 @@ function perSave(lab: Lab, prefix = 'k'): Traffic {
   return { messages: sum.messages / SAVES, bytes: sum.bytes / SAVES, processorMs: sum.processorMs / SAVES };
 }
 
-/** All but the last member get the changes on their disks while nobody runs; then all start, and it a minute later. */
+/**
+ * Writes the changes to every disk but the last while all members are down. Then starts those members, and the last one
+ * a minute later.
+ */
 function returnAfter(lab: Lab, all: readonly string[], changes: number): TeamCost['back'] {
   const returning = all.at(-1) ?? '';
   for (const name of all) lab.member(name).crash();
@@ -98,7 +101,7 @@ function returnAfter(lab: Lab, all: readonly string[], changes: number): TeamCos
   const traffic = measure(lab, false, () => {
     lab.member(returning).start();
     tookMs = lab.until('it has everything', () => disk.objects.size === wanted, RETURN_MS);
-    // Others still send it messages.
+    // Also count the messages that peers send after the catch-up.
     lab.run(MINUTE_MS);
   });
   return { ...traffic, tookMs };
@@ -127,7 +130,7 @@ function changeOf(index: number): Mutation {
   };
 }
 
-/** @param withGossip What members say at rest as well. */
+/** @param withGossip Whether to count gossip too. */
 function measure(lab: Lab, withGossip: boolean, act: () => void): Traffic {
   let [messages, bytes] = [0, 0];
   lab.onMessage = (_from, _to, message, length) => {

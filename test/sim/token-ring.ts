@@ -1,12 +1,12 @@
-/** A plain ring of random tokens, light enough for millions of them: what other stores walk. */
+/** A conventional ring of random tokens, as other stores use, compact enough for millions of tokens. */
 import { SeededRandom } from './random.ts';
 
-/** A token and its member in one number: sorting numbers is quick. */
+/** A token and its member are packed into one number, which makes sorting fast. */
 const MEMBERS_MAX = 2 ** 15;
 const POSITIONS = 2 ** 38;
 
 export interface Arc {
-  /** Length of the whole ring. */
+  /** As a fraction of the ring. */
   readonly length: number;
   readonly owners: readonly number[];
 }
@@ -25,7 +25,7 @@ export class TokenRing {
     this.#tokens.sort();
   }
 
-  /** @param position Of the whole ring. */
+  /** @param position As a fraction of the ring. */
   walk(position: number, copies: number): readonly number[] {
     let [low, high] = [0, this.#tokens.length];
     while (low < high) {
@@ -36,7 +36,7 @@ export class TokenRing {
     return this.#from(low, copies);
   }
 
-  /** The arcs between tokens, each with those who keep it. */
+  /** The arcs between tokens, each with its owners. */
   *arcs(copies: number): IterableIterator<Arc> {
     let previous = (this.#tokens.at(-1) ?? 0) - POSITIONS * MEMBERS_MAX;
     for (const [at, token] of this.#tokens.entries()) {
@@ -45,7 +45,7 @@ export class TokenRing {
     }
   }
 
-  /** Share of the ring's copies, in rings, whose owners in the other ring do not keep them here. */
+  /** The data that must move to turn this ring into `other`, in multiples of the ring's length. */
   movedTo(other: TokenRing, copies: number): number {
     const cuts = Float64Array.from([...this.#tokens, ...other.#tokens]).sort();
     let moved = 0;

@@ -1,6 +1,6 @@
 /**
- * What happened. Every event goes into a hash, which tells whether two runs were the same; lines are
- * only written for a run that somebody wants to read.
+ * The trace of a run. Every event is hashed, which shows whether two runs were identical. Text lines are produced only
+ * on request.
  */
 import type { Outcome } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event } from '../../p2p/kernel/events.ts';
@@ -9,7 +9,7 @@ import type { EventQueue } from './queue.ts';
 
 const LINES_MAX = 20_000;
 
-/** `off`: the hash only. `kept`: lines for a failure. `printed`: lines, as they come. */
+/** `off`: only the hash. `kept`: lines are kept for a failure report. `printed`: lines are printed as they occur. */
 export type TraceMode = 'off' | 'kept' | 'printed';
 
 export class Trace {
@@ -65,7 +65,7 @@ export class Trace {
     this.hash = Math.imul(this.hash ^ shape ^ Math.floor(this.#queue.nowMs * 1_024), 0x01000193) >>> 0;
   }
 
-  /** The end of the story, without what keeps a team idle. */
+  /** The last lines of the trace, without idle traffic. */
   tail(lines: number): string {
     const quiet = /heartbeat|gossip-|tree-roots|"exchange"/;
     return this.lines

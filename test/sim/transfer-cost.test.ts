@@ -1,4 +1,4 @@
-/** TR-11: what a change of the ring costs, in objects that travel and in looks into the store. */
+/** TR-11: the cost of a ring change, in objects transferred and store queries. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Message } from '../../p2p/wire/message.ts';
@@ -6,10 +6,10 @@ import { Lab } from './lab.ts';
 
 const NOTES = 'notes';
 const KEYS = 200;
-/** A few of what travels is met twice: what was compared while it was on its way. */
+/** A few objects are sent twice, because they are compared while in transit. */
 const TIMES_MAX = 1.1;
 
-/** Counts objects that come to each member from now on, by whatever way. */
+/** Counts the objects that each member receives from now on, in any kind of message. */
 function counted(lab: Lab): Map<string, number> {
   const counts = new Map<string, number>();
   lab.onMessage = (_from, to, message) => counts.set(to, (counts.get(to) ?? 0) + objectsIn(message));
@@ -25,7 +25,7 @@ function held(lab: Lab, name: string): number {
   return lab.member(name).disk.objects.size;
 }
 
-test('TR-11 to a member that joins each key travels about once', () => {
+test('TR-11 a join transfers each key about once', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
   lab.fill(NOTES, KEYS);
   lab.run(5_000);
@@ -38,7 +38,7 @@ test('TR-11 to a member that joins each key travels about once', () => {
   assert.ok(came <= TIMES_MAX * held(lab, 'eve'), `${came} came for ${held(lab, 'eve')}`);
 });
 
-test('TR-11 from a member that leaves each key travels about once', () => {
+test('TR-11 a departure transfers each key about once', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   lab.fill(NOTES, KEYS);
   lab.run(5_000);

@@ -1,4 +1,7 @@
-/** CV-3: an answer claims nothing that rests on a sibling which its writer has not seen, as that may be lost. */
+/**
+ * CV-3: a write's reply context claims nothing on behalf of a sibling that the writer has not seen, since that sibling
+ * may be lost.
+ */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';

@@ -1,4 +1,4 @@
-/** CV-21: earlier versions go with their key to whoever newly keeps it. */
+/** CV-21: earlier versions are transferred with their key to each new owner. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OWED_VERSIONS_ROW } from '../../p2p/repair/owed-versions.ts';
@@ -10,7 +10,7 @@ import type { SimMember } from './member.ts';
 
 const KEYS = 40;
 
-/** One text after the other, by a writer who reads what it replaces. */
+/** Writes the texts in turn, reading the current context before each. */
 function writeOver(lab: Lab, key: string, texts: readonly string[], by = 'ada'): void {
   for (const text of texts) {
     const read = lab.ask(by, { kind: 'get', bucket: 'notes', key, r: 'one' });
@@ -30,7 +30,7 @@ function leave(lab: Lab, name: string, by: string): void {
   lab.until(`${name} has left`, () => lab.core(by).team.roster.get(name)?.status === 'left');
 }
 
-/** It got the third text of `k` by a write while it joined, and lost its power before it asked for the first two. */
+/** Adds a member that receives the third version of `k` while joining, and crashes before fetching the first two. */
 function joinWithoutPast(lab: Lab, name: string): SimMember {
   writeOver(lab, 'k', ['first', 'second']);
   lab.join(name);
@@ -46,7 +46,7 @@ function joinWithoutPast(lab: Lab, name: string): SimMember {
   return member;
 }
 
-/** Ada wrote keys while ben was off, and her link takes long to bring their past. */
+/** Ada wrote keys while ben was offline, and her link is slow to transfer their versions. */
 function workedAlone(): { readonly lab: Lab; readonly keys: readonly string[]; readonly texts: readonly string[] } {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' } });
   lab.member('ben').crash();
@@ -57,7 +57,7 @@ function workedAlone(): { readonly lab: Lab; readonly keys: readonly string[]; r
   return { lab, keys, texts };
 }
 
-test('CV-21 no earlier version is lost where three devices become six', () => {
+test('CV-21 no earlier version is lost when three devices become six', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 3 } });
   for (let key = 0; key < KEYS; key += 1) writeOver(lab, `k${key}`, [`old ${key}`, `new ${key}`]);
   for (const name of ['dan', 'eve', 'fay']) {
@@ -68,7 +68,7 @@ test('CV-21 no earlier version is lost where three devices become six', () => {
   for (let key = 0; key < KEYS; key += 1) assert.deepEqual(earlierAt(lab, 'ada', `k${key}`), [`old ${key}`]);
 });
 
-test('CV-21 a newcomer gets what either of two devices alone saw replaced', () => {
+test('CV-21 a new member gets versions that only one of two devices has', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' } });
   for (const [here, away] of [
     ['ada', 'ben'],
@@ -88,7 +88,7 @@ test('CV-21 a newcomer gets what either of two devices alone saw replaced', () =
   for (const key of ['ada', 'ben']) assert.deepEqual(earlierAt(lab, 'cleo', key), ['third', 'second', 'first'], key);
 });
 
-test('CV-21 a key that is written while a device joins has its past there as well', () => {
+test('CV-21 a key written during a join arrives with its history', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   writeOver(lab, 'k', ['first', 'second']);
   const read = lab.ask('ada', { kind: 'get', bucket: 'notes', key: 'k' });
@@ -105,7 +105,7 @@ test('CV-21 a key that is written while a device joins has its past there as wel
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 a device gets the past of a key later from one that went right after it wrote the key', () => {
+test('CV-21 a key’s history arrives later if its writer went offline at once', () => {
   const lab = new Lab({ seed: 3, up: ['ada'], buckets: { notes: 'all' } });
   writeOver(lab, 'k', ['first', 'second']);
   lab.join('ben');
@@ -121,7 +121,7 @@ test('CV-21 a device gets the past of a key later from one that went right after
   lab.until('ben has the past', () => lab.member('ben').disk.versionsOf(id).length === 2);
 });
 
-test('CV-21 a device that lost its power before it asked for the past of a key gets it from who gives the key up', () => {
+test('CV-21 after a crash, a joiner gets a key’s history from the owner that drops it', () => {
   for (const [others, giveUp] of [
     [['ada'], (lab: Lab) => leave(lab, 'ada', 'ben')],
     [
@@ -144,7 +144,7 @@ test('CV-21 a device that lost its power before it asked for the past of a key g
   }
 });
 
-test('CV-21 a connection that breaks while versions are on their way costs none', () => {
+test('CV-21 a connection that breaks during a transfer loses no version', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   for (let key = 0; key < KEYS; key += 1) writeOver(lab, `k${key}`, ['old', 'new']);
   lab.join('ben');
@@ -162,9 +162,9 @@ test('CV-21 a connection that breaks while versions are on their way costs none'
   for (let key = 0; key < KEYS; key += 1) assert.deepEqual(earlierAt(lab, 'ben', `k${key}`), ['old'], `k${key}`);
 });
 
-test('CV-21 a device that first seems to be of a release without versions is asked for all of them later', () => {
+test('CV-21 a device mistaken for an older release is asked for all versions later', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
-  // More than come at once.
+  // More keys than fit in one batch.
   const keys = Array.from({ length: 300 }, (_, number) => `k${number}`);
   for (const key of keys) writeOver(lab, key, ['old', 'new']);
   const { node } = lab.member('ada');
@@ -186,7 +186,7 @@ test('CV-21 a device that first seems to be of a release without versions is ask
   lab.until('ben has all versions', () => lacking().length === 0, 120_000);
 });
 
-test('CV-21 large versions come in several answers', () => {
+test('CV-21 large versions are split over several replies', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const texts = Array.from({ length: 5 }, (_, number) => `${number}`.repeat(200_000));
   writeOver(lab, 'k', texts);
@@ -205,7 +205,7 @@ test('CV-21 large versions come in several answers', () => {
   );
 });
 
-test('CV-21 more versions come than one look at the disk brings', () => {
+test('CV-21 a history too large for one disk query is transferred in full', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { historyVersions: 50 } });
   const texts = Array.from({ length: 45 }, (_, number) => String.fromCodePoint(65 + number).repeat(900_000));
@@ -228,7 +228,7 @@ test('CV-21 more versions come than one look at the disk brings', () => {
   assert.ok(most < 40, `${most} versions in memory`);
 });
 
-test('CV-21 a device that worked alone gives all versions before it leaves, however long that takes', () => {
+test('CV-21 a device that worked offline hands off all versions before leaving', () => {
   const { lab, keys, texts } = workedAlone();
   lab.member('ben').start();
   lab.until('both are there', () => lab.core('ada').team.liveness('ben') === 'alive');
@@ -242,7 +242,7 @@ test('CV-21 a device that worked alone gives all versions before it leaves, howe
     );
 });
 
-test('CV-21 a device that ends while versions are on their way asks for the rest at its next start', () => {
+test('CV-21 a device that crashes during a transfer fetches the rest on restart', () => {
   const { lab, keys, texts } = workedAlone();
   const ben = lab.member('ben');
   const isWhole = (key: string): boolean =>
@@ -259,7 +259,7 @@ test('CV-21 a device that ends while versions are on their way asks for the rest
   lab.until('nothing is owed', () => ben.disk.meta(OWED_VERSIONS_ROW).length === 0);
 });
 
-test('CV-21 a device that works alone while it leaves gives the versions of that time as well', () => {
+test('CV-21 versions written offline while leaving are handed off too', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' } });
   writeOver(lab, 'before', ['first', 'second']);
   lab.until('both have it', () => lab.difference() === undefined);
@@ -288,7 +288,7 @@ test('CV-21 a device that works alone while it leaves gives the versions of that
     );
 });
 
-test('CV-21 a device does not leave before a full disk has room for the versions that it alone keeps', () => {
+test('CV-21 a device does not leave until a full disk can store its unique versions', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const ben = joinWithoutPast(lab, 'ben');
   ben.disk.isFull = true;
@@ -328,7 +328,7 @@ test('CV-21 a device that is busy for some seconds gets the versions of one that
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 a device that misses one question is not taken for an earlier release', () => {
+test('CV-21 a device that misses one request is not taken for an earlier release', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const { node } = joinWithoutPast(lab, 'ben');
   assert.ok(node !== undefined);
@@ -360,7 +360,7 @@ test('CV-21 a device whose disk hangs is not taken for an earlier release', () =
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 while one full disk holds up a leaver, the others are offered nothing again', () => {
+test('CV-21 while one full disk blocks a departure, other peers get no repeated offers', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 'all' } });
   const cleo = lab.member('cleo');
   writeOver(lab, 'k', ['first', 'second']);
@@ -368,7 +368,7 @@ test('CV-21 while one full disk holds up a leaver, the others are offered nothin
   const { node } = cleo;
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
-  // She lacks the versions, and has no room for them.
+  // Cleo lacks the versions and has no space for them.
   node.step = (event, now) =>
     step(
       event.kind === 'answered' && event.answer.kind === 'version-dots'
@@ -388,7 +388,7 @@ test('CV-21 while one full disk holds up a leaver, the others are offered nothin
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
 });
 
-test('CV-21 a leaver whose disk cannot be read for a moment does not say that it has no versions', () => {
+test('CV-21 a leaving device does not report an empty history after a read error', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   joinWithoutPast(lab, 'ben');
   const { node } = lab.member('ada');
@@ -409,7 +409,7 @@ test('CV-21 a leaver whose disk cannot be read for a moment does not say that it
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 a hint that comes between an offer of versions and their fetching costs none', () => {
+test('CV-21 a hint that arrives between offer and fetch loses no version', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const { disk } = joinWithoutPast(lab, 'ben');
   writeOver(lab, 'k', ['fourth']);
@@ -422,7 +422,7 @@ test('CV-21 a hint that comes between an offer of versions and their fetching co
     lab.network.send('ada', 'ben', encodeMessage(message));
     lab.run(10);
   };
-  // He fetches those of one key after the other.
+  // Ben fetches versions one key at a time.
   disk.slowness = 20;
   say({
     kind: 'versions-offer',
@@ -530,7 +530,7 @@ test('CV-21 a team of the first release is joined without a wait for each key', 
   assert.equal(asked, names.length);
 });
 
-test('CV-21 a device of the first release that comes back costs no look at each key', () => {
+test('CV-21 a returning first-release device causes no query per key', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   for (let key = 0; key < 100; key += 1) writeOver(lab, `k${key}`, ['old', 'new']);
   const [{ node: ada }, { node: ben }] = [lab.member('ada'), (lab.join('ben'), lab.member('ben'))];

@@ -1,4 +1,4 @@
-/** Something that must hold did not. */
+/** A violated invariant. */
 export class Violation extends Error {
   readonly invariant: string;
 

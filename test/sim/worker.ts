@@ -1,8 +1,8 @@
-/** One process of `workers.ts`: runs the seeds that it is told, and says what came of them. */
+/** A worker process for `workers.ts`. It runs the seeds that it receives and reports the results. */
 import { runSeed } from './sweep.ts';
 import type { Failure, Job, Turn } from './workers.ts';
 
-// Whoever started it ends it, by letting go of the channel: a signal to the group is not meant for it.
+// Ignore signals sent to the process group. The parent stops the worker by closing the IPC channel.
 for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => undefined);
 
 process.on('message', ({ first, count, more }: Pick<Job, 'first' | 'count' | 'more'>) => {
@@ -21,6 +21,6 @@ process.on('message', ({ first, count, more }: Pick<Job, 'first' | 'count' | 'mo
       failures.push({ seed, invariant: violation.invariant, message: violation.message.split('\n')[0] ?? '' });
   }
   const turn: Turn = { seeds: count, virtualMs, steps, demanded, slowestMs, peaks, failures };
-  // Whoever asked may be gone by now: then there is nobody to tell, and the process ends by itself.
+  // Ignore send errors: if the parent is gone, the worker exits by itself.
   process.send?.(turn, () => undefined);
 });

@@ -1,4 +1,4 @@
-/** Runs seeds in several processes of this machine at once: each takes the next few. */
+/** Runs seeds in parallel worker processes. Each worker takes the next small batch. */
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import type { DrawMore } from './swarm.ts';
@@ -9,7 +9,7 @@ export interface Failure {
   readonly message: string;
 }
 
-/** A worker's report on the seeds of one turn. */
+/** A worker's report on one batch of seeds. */
 export interface Turn {
   readonly seeds: number;
   readonly virtualMs: number;
@@ -25,17 +25,17 @@ export interface Job {
   readonly count: number;
   readonly workers: number;
   readonly more: DrawMore;
-  /** Called after each turn; false ends the sweep. */
+  /** Called after each batch. Returning false ends the sweep. */
   readonly onTurn?: (sum: Turn, nextSeed: number) => boolean;
 }
 
 const SEEDS_A_TURN = 10;
 const WORKER = join(import.meta.dirname, 'worker.ts');
-/** A seed allocates much that dies young: a larger nursery leaves a tenth of the time to others. */
+/** Runs allocate many short-lived objects; a larger young generation saves a tenth of the time. */
 const EXEC_ARGV = ['--max-semi-space-size=64'];
 const NOTHING: Turn = { seeds: 0, virtualMs: 0, steps: 0, demanded: 0, slowestMs: 0, peaks: {}, failures: [] };
 
-/** @throws Error when a worker ends by itself: a fault of the simulator, not of what it simulates. */
+/** @throws Error if a worker exits unexpectedly, which is a bug in the simulator and not in the simulated code. */
 export async function sweepInParallel({ first, count, workers, more, onTurn }: Job): Promise<Turn> {
   let [next, sum, isOver] = [first, NOTHING, false];
   const work = async (): Promise<void> => {
