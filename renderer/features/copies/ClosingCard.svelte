@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** "Safe to close this device?", with the numbers that the answer comes from. */
+  /** Answers "Safe to close this device?" and shows the counts behind the answer. */
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Closing } from '../../../main/contract/index.ts';

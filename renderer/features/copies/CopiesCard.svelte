@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Which devices hold what is there now, which do not, and what becomes of those that are away. */
+  /** Shows which devices hold the current version of a record, and how the others will receive it. */
   import { CircleHelp, HardDrive, HardDriveDownload, Hourglass, RefreshCw } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Avatar from '../../ui/Avatar.svelte';

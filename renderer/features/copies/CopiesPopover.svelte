@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Where a key's copies are, beside its row in a list. */
+  /** Shows `CopiesCard` beside a row in a list. */
   import { Popover } from 'bits-ui';
   import CopiesCard from './CopiesCard.svelte';
   import { visible } from '../../../main/shared/visible.ts';
@@ -8,7 +8,7 @@
   interface Props {
     bucket: string;
     entryKey: string;
-    /** A selector of what it stands beside. */
+    /** CSS selector of the element to attach to. */
     anchor: string;
     onClose: () => void;
   }

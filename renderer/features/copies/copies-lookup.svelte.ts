@@ -1,18 +1,18 @@
-/** Where the copies of one key are, asked when somebody looks, and again when something happens to it. */
+/** Fetches the replica locations of one key, and refreshes them when the key or the team changes. */
 import type { Api, ApiEvent, KeyName, Placement, ReadResult } from '../../../main/contract/index.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
 export interface CopiesPorts {
   readonly api: Pick<Api, 'placement'>;
-  /** The key as well as it can be read now. */
+  /** Reads the key from the replicas that are reachable. */
   readonly read: (name: KeyName) => Promise<ReadResult>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
 }
 
 export interface FoundCopies {
   readonly placement: Placement;
-  /** Dots of what is there now. */
+  /** Dots of the current siblings. */
   readonly dots: readonly string[];
 }
 
@@ -20,7 +20,7 @@ export class CopiesLookup {
   readonly name: KeyName;
   readonly #ports: CopiesPorts;
   readonly #unsubscribe: () => void;
-  /** `null` before the first answer. */
+  /** `null` until the first response. */
   found = $state.raw<FoundCopies | null>(null);
   asking = $state(false);
   error = $state<string | null>(null);

@@ -1,6 +1,6 @@
 /**
- * When a window asks where the copies of a record are. They reach others also in ways that no window is told of,
- * such as a hint that is delivered later: so it asks until there are enough, and less and less often.
+ * Polls the replica count of a record, with exponential backoff, until it is high enough. Polling is needed because
+ * some replication, such as hinted handoff, raises no event in the window.
  */
 const FIRST_MS = 1_200;
 const AGAIN_MS_MAX = 30_000;
@@ -11,7 +11,7 @@ export class CopiesWatch {
   #turn = 0;
   #isClosed = false;
 
-  /** @param look tells whether there is nothing left to wait for. */
+  /** @param look Fetches the count, and resolves to true if polling can stop. */
   constructor(look: () => Promise<boolean>) {
     this.#look = look;
   }
@@ -20,12 +20,12 @@ export class CopiesWatch {
     this.#ask(FIRST_MS);
   }
 
-  /** After a save: it is answered when it has enough copies, and the others come a moment later. */
+  /** Call after a save. A save returns at quorum, and the remaining replicas follow shortly. */
   soon(): void {
     this.#askAfter(FIRST_MS);
   }
 
-  /** For good: a save that ends later asks nobody. */
+  /** Stops polling permanently, even if a save finishes later. */
   close(): void {
     this.#isClosed = true;
     this.#begin();

@@ -1,4 +1,4 @@
-/** Pure: who should hold what is there now, who does, and what is known of those who do not say. */
+/** Describes, for each replica of a key, whether it holds the current version. */
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
@@ -6,34 +6,36 @@ export type CopyState = 'held' | 'older' | 'missing' | 'unknown';
 
 export interface CopyRow {
   readonly member: string;
-  /** 1 = first of the preference list; `null` = it stands in for one that is away. */
+  /** Position in the preference list, starting at 1, or `null` for a fallback replica. */
   readonly rank: number | null;
   readonly state: CopyState;
   readonly isSelf: boolean;
   readonly liveness: MemberInfo['liveness'] | null;
   readonly zone: string | null;
   readonly lastHeardMs: number | null;
-  /** Members that will hand it its copy: those that stand in, and this device if copies for it wait here. */
+  /**
+   * Members that will deliver the missing copy: the fallback replicas, and this device if it has hints for the member.
+   */
   readonly handedBy: readonly string[];
 }
 
 export interface CopyFacts {
   readonly placement: Placement;
-  /** Dots of what is there now. */
+  /** Dots of the current siblings. */
   readonly dots: readonly string[];
   readonly members: readonly MemberInfo[];
-  /** Copies that wait on this device, by target member id. */
+  /** Hints queued on this device, by target member id. */
   readonly hints: Readonly<Record<string, number>>;
 }
 
-/** Where every device keeps a copy, some are always off: as many as a bucket usually has are no cause for worry. */
+/** If every device is a replica, some are always offline. The default replica count is then treated as enough. */
 const ENOUGH_COPIES = 3;
 
 export function isEnough(copies: number, wanted: number): boolean {
   return copies >= Math.min(wanted, ENOUGH_COPIES);
 }
 
-/** Primaries in order, then those who stand in. */
+/** Returns the primaries in order, followed by the fallback replicas. */
 export function copyRows({ placement, dots, members, hints }: CopyFacts): readonly CopyRow[] {
   const known = new Map(members.map((member) => [member.memberId, member]));
   const self = members.find((member) => member.self)?.memberId;
@@ -60,13 +62,13 @@ export function copyRows({ placement, dots, members, hints }: CopyFacts): readon
 }
 
 export interface CopySummary {
-  /** Devices that hold all of what is there now, on disk. */
+  /** Devices that have all current siblings on disk. */
   readonly held: number;
   readonly wanted: number;
   readonly unknown: number;
-  /** Zones of those who hold it; a device without a zone is one of its own. */
+  /** Distinct zones among those devices. A device without a zone counts as its own zone. */
   readonly zones: number;
-  /** Some device of the list has a zone. */
+  /** True if any listed device has a zone. */
   readonly isZoned: boolean;
 }
 
@@ -81,13 +83,13 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
   };
 }
 
-/** "3 of 3 copies on disk", and what is not known. */
+/** For example "3 of 3 copies on disk. One device could not be asked." */
 export function summaryWords({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
   const copies = t(isZoned && held > 1 ? 'summaryWithZones' : 'summary', { held, wanted, zones });
   return unknown === 0 ? copies : `${copies} ${t('summaryUnknown', { count: unknown })}`;
 }
 
-/** The words of a row, beside its name. */
+/** The status text under a device's name. */
 export function stateWords(row: CopyRow, nameOf: (member: string) => string): string {
   const role = row.rank === null ? 'fallback' : 'primary';
   switch (row.state) {

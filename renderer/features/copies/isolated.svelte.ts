@@ -1,13 +1,16 @@
-/** "No other device is reached": said once it has lasted, and not again once it was put away, until it is over. */
+/**
+ * State of the "No other device is reached" banner. It appears after a delay and, once dismissed, stays hidden until
+ * the next outage.
+ */
 import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 
-/** Longer than others take to be found after a start. */
+/** Longer than discovery takes after startup. */
 export const LONE_AFTER_MS = 8_000;
 
 export class Lone {
   #sinceMs: number | null = null;
-  /** It has lasted, whether or not it was put away. */
+  /** True once the isolation has outlasted the delay, even if the banner was dismissed. */
   isSo = $state(false);
   #isPutAway = $state(false);
 
@@ -15,7 +18,7 @@ export class Lone {
     return this.isSo && !this.#isPutAway;
   }
 
-  /** At each answer of the member. */
+  /** Call with each new status. */
   look(status: Status | null, nowMs: number): void {
     if (status !== null && isLone(status)) {
       this.#sinceMs ??= nowMs;

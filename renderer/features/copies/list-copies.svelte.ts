@@ -1,6 +1,6 @@
 /**
- * How many copies the keys in sight have. Each holder is asked for that, so it is asked only for rows
- * that stay in sight, all of them in one question; what was answered is kept until something happens to the key.
+ * Replica counts for the visible rows of a list. Counting queries every replica, so requests are batched and made only
+ * for rows that stay visible. A result is cached until its key changes.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, KeyRow } from '../../../main/contract/index.ts';
@@ -10,17 +10,16 @@ import { isChange } from '../../client/client.ts';
 export interface ListCopiesPorts {
   readonly api: Pick<Api, 'copies'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  /** Nobody looks at the window. */
   readonly isHidden: () => boolean;
 }
 
-/** Whoever scrolls asks for nothing. */
+/** A row must be visible for this long, so that scrolling sends no requests. */
 const REST_MS = 250;
-/** A copy that comes by itself is told to nobody: keys that lack some are asked for again. */
+/** Background replication raises no event, so under-replicated keys are polled. */
 const AGAIN_MS = 30_000;
-/** Rows come to rest one by one. */
+/** Delay that collects several rows into one request. */
 const GATHER_MS = 20;
-/** One question may name so many. */
+/** The most keys per request. */
 const AT_ONCE_MAX = 64;
 const KEPT_MAX = 500;
 
@@ -30,7 +29,7 @@ export class ListCopies {
   readonly #unsubscribe: () => void;
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #sums = new SvelteMap<string, CopySummary>();
-  /** Rows in sight, by key, and how often. */
+  /** The number of visible rows per key. */
   readonly #inSight = new Map<string, number>();
   readonly #queue = new Set<string>();
   #gathering: ReturnType<typeof setTimeout> | undefined;
@@ -51,12 +50,12 @@ export class ListCopies {
     this.#queue.clear();
   }
 
-  /** `undefined`: not known (yet). */
+  /** Returns `undefined` if the count is unknown. */
   of(key: string): CopySummary | undefined {
     return this.#sums.get(key);
   }
 
-  /** From when a row comes in sight until what it returns is called. */
+  /** Marks a row as visible until the returned function is called. */
   watch({ key }: Pick<KeyRow, 'key'>): () => void {
     this.#inSight.set(key, (this.#inSight.get(key) ?? 0) + 1);
     const timer = setTimeout(() => {
@@ -93,7 +92,7 @@ export class ListCopies {
     if (this.#isAsking) return;
     this.#isAsking = true;
     while (this.#queue.size > 0) {
-      // Out of sight meanwhile: nobody wants to know.
+      // Skip rows that have scrolled out of view.
       const keys = [...this.#queue].filter((key) => this.#inSight.has(key)).slice(0, AT_ONCE_MAX);
       for (const key of keys.length === 0 ? [...this.#queue] : keys) this.#queue.delete(key);
       if (keys.length > 0) await this.#look(keys);
@@ -106,7 +105,7 @@ export class ListCopies {
     const known = new Map(copies.map((one) => [one.key, one]));
     for (const key of keys) {
       const sum = known.get(key);
-      // What was known may be old by now.
+      // Drop the old count even if the request failed, since it may be stale.
       this.#sums.delete(key);
       if (sum !== undefined)
         this.#sums.set(key, { held: sum.held, wanted: sum.wanted, unknown: sum.unknown, zones: 0, isZoned: false });

@@ -1,6 +1,6 @@
 /**
- * Devices that are away and may have newer changes to the open folder. It is said once for the folder: in most
- * teams some are off each evening, and a mark on each note would be an alarm that nobody looks at any more.
+ * Tracks offline devices that may have newer changes to the open folder. The notice appears once per folder: devices
+ * are routinely switched off, and users would learn to ignore a mark on every note.
  */
 import type { Api, KeyPage, MemberInfo } from '../../../main/contract/index.ts';
 import { LONE_AFTER_MS } from './isolated.svelte.ts';
@@ -14,7 +14,7 @@ export class AwayDevices {
   readonly #sinceMs = new Map<string, number>();
   #bucket: string | undefined;
   #answer = $state.raw<Answer>({});
-  /** Away for longer than it takes to find somebody after a start. */
+  /** Members that have been offline for longer than discovery takes after startup. */
   #lasting = $state.raw<readonly string[]>([]);
   readonly mayHaveNewer = $derived(this.among(this.#answer));
 
@@ -22,13 +22,13 @@ export class AwayDevices {
     this.#api = api;
   }
 
-  /** Of what an answer may lack. Where too few were asked for any to be named, whoever is away may have it. */
+  /** The offline members that may have data missing from a response. If the response names none, all of them may. */
   among({ maybeStale, away }: Answer): readonly string[] {
     if (maybeStale !== true) return [];
     return away === undefined ? this.#lasting : this.#lasting.filter((member) => away.includes(member));
   }
 
-  /** The folder that is open. */
+  /** Sets the open folder. */
   open(bucket: string): void {
     if (this.#bucket === bucket) return;
     this.#bucket = bucket;
@@ -36,7 +36,7 @@ export class AwayDevices {
     void this.#ask();
   }
 
-  /** At each answer of the member. */
+  /** Call with each new member list. */
   look(members: readonly Pick<MemberInfo, 'memberId' | 'self' | 'status' | 'liveness'>[], nowMs: number): void {
     const away = members
       .filter(
@@ -51,7 +51,7 @@ export class AwayDevices {
     void this.#ask();
   }
 
-  /** One row is enough: what an answer may lack is said of the whole folder. */
+  /** One row is enough, because `maybeStale` applies to the whole folder. */
   readonly #ask = oneAtATime(async () => {
     const bucket = this.#bucket;
     if (bucket === undefined || this.#lasting.length === 0) return;

@@ -1,4 +1,4 @@
-/** Pure: what the badge beside a key's name says. */
+/** The state of the save badge beside a record's name. */
 import type { CopyInfo } from '../../../main/contract/index.ts';
 import { isEnough } from './copy-rows.ts';
 import { t } from './messages.ts';
@@ -14,12 +14,11 @@ export interface SavedFacts {
   readonly saving: boolean;
   readonly failed: boolean;
   readonly dirty: boolean;
-  /** It saves itself in a moment. */
+  /** True if an autosave is scheduled. */
   readonly isOwed: boolean;
   readonly isNew: boolean;
-  /** `null` while nobody was asked yet. */
+  /** `null` until the replicas have been queried. */
   readonly copies: readonly Pick<CopyInfo, 'member' | 'durable'>[] | null;
-  /** How many copies there should be. */
   readonly copiesWanted: number;
   readonly selfId: string;
 }

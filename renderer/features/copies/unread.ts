@@ -1,4 +1,4 @@
-/** Where a record is that this device cannot show, in words. */
+/** Explains why a record cannot be read on this device. */
 import type { ApiErrorBody } from '../../../main/contract/index.ts';
 import { listed } from '../../client/history-messages.ts';
 import { t } from './messages.ts';
@@ -8,7 +8,7 @@ export interface Unread {
   readonly text: string;
 }
 
-/** `undefined` where nobody in particular is missed. */
+/** Returns `undefined` unless the error names unreachable replicas. */
 export function unreadWords(body: ApiErrorBody | null, nameOf: (member: string) => string): Unread | undefined {
   const silent = body?.silent ?? [];
   if (silent.length === 0) return undefined;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Recent events, as this device saw them. */
+  /** The Changes screen, which lists recent events seen by this device. */
   import { Download, History, SearchX } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import { daysOf, linesOf, TOPICS, toJsonLines } from './lines.ts';
@@ -52,7 +52,7 @@
     else screen.sought = '';
   }
 
-  /** Everything that is known, whatever is shown. */
+  /** Exports all entries, ignoring the filters. */
   async function download(): Promise<void> {
     const saved = await saveFile(
       'ringleaf-activity.jsonl',

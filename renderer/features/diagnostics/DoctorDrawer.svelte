@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Why it does not sync, asked again as long as it is open. */
+  /** Connection help. It refreshes the doctor's report while it is open. */
   import { onDestroy } from 'svelte';
   import Drawer from '../../ui/Drawer.svelte';
   import { getApp } from '../../context/app.svelte.ts';
@@ -16,7 +16,7 @@
 
 <Drawer title={t('connectionHelp')} {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>
   <div class="all">
-    <!-- A long list is scrolled by keyboard too. -->
+    <!-- Focusable, so that the keyboard can scroll it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="body" role="region" aria-label={t('findingsRegion')} tabindex="0"><FindingList {doctor} /></div>
     {#if doctor.canDial}<footer><AddressForm {doctor} /></footer>{/if}
@@ -48,7 +48,7 @@
     background: var(--surface);
     overflow: auto;
   }
-  /* Two parts that scroll would have some lines each. */
+  /* In a short window, two separate scroll areas would be too small. */
   @media (max-height: 40rem) {
     .all {
       display: block;

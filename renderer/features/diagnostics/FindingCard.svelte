@@ -20,7 +20,7 @@
   <div class="words">
     <h3><span class="visually-hidden">{SEVERITY_WORDS[finding.severity]}: </span>{title}</h3>
     {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerWords(finding.layer)}</p>{/if}
-    <!-- Two devices of one name have the same lines. -->
+    <!-- Keyed by index, because devices with the same name produce identical lines. -->
     {#each seen as line, index (index)}<p class="seen">{line}</p>{/each}
     {#if todo.length > 0}
       <ul class="todo" aria-label={t('advice')}>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The doctor's findings. */
   import type { Doctor } from './doctor.svelte.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import FindingCard from './FindingCard.svelte';

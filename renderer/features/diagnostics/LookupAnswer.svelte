@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** In words what the drawing shows of a key: where it stands, who keeps it, who should. */
+  /** Lists the position and the replicas of the key that was looked up. */
   import { CircleOff, HardDrive, Hourglass, X } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import IconButton from '../../ui/IconButton.svelte';

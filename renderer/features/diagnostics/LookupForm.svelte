@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Which key to show: typed as it is spoken of, `bucket/key`. */
+  /** Takes the key to show on the ring, in the form `bucket/key`. */
   import Button from '../../ui/Button.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import { getApp } from '../../context/app.svelte.ts';
@@ -18,7 +18,9 @@
   let error = $state<string | null>(null);
   let field = $state<HTMLInputElement>();
 
-  /** The bucket ends at the first slash, unless a longer one is known that the text begins with. */
+  /**
+   * Bucket names may contain slashes. Uses the longest known bucket that matches, or else splits at the first slash.
+   */
   function nameOf(text: string): { bucket: string; key: string } | null {
     const known = (app.buckets ?? [])
       .filter((one) => text.startsWith(`${one}/`))

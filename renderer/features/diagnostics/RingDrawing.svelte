@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The drawing. To ears it is one slider over the partitions, which says who keeps the one it is at;
-   * members are chosen in the legend beside it.
+   * The ring diagram. Screen readers get a slider over the partitions that announces the owners. Members are selected
+   * in the legend.
    */
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -15,7 +15,7 @@
   interface Props {
     screen: RingScreen;
     ring: RingInfo;
-    /** In the order of their seats. */
+    /** In drawing order. */
     members: readonly MemberInfo[];
   }
   let { screen, ring, members }: Props = $props();
@@ -25,7 +25,7 @@
   const livenessOf = $derived(new Map(members.map(({ memberId, liveness }) => [memberId, liveness])));
   const seats = $derived(new Map(members.map(({ memberId }, index) => [memberId, seatAt(index, members.length)])));
   const placement = $derived(screen.lookup?.placement ?? null);
-  /** Pointer and keyboard go before the key that was looked up. */
+  /** The partition under the pointer or keyboard cursor takes precedence over the looked-up key. */
   const spot = $derived.by(() => {
     if (screen.probed !== null)
       return {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lines between members: hints that wait, partitions under way; and from a key to its copies. */
+  /** Draws lines for queued hints and partition transfers, and from a key to its replicas. */
   import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
   import { bentMiddle, bentPath, pointAt, type Point } from './drawing.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -17,7 +17,7 @@
   const self = $derived(seats.get(app.status?.memberId ?? ''));
   const waiting = $derived(members.filter(({ hintsFor }) => hintsFor > 0));
   const underWay = $derived(app.status?.transfers.underWay ?? []);
-  /** Stand-ins are shown for a key that was looked up. */
+  /** Fallback replicas are known only for a looked-up key. */
   const standIns = $derived(
     spot === null || placement === null || spot.owners !== placement.primaries
       ? []

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A member inside the ring. */
+  /** A member's node inside the ring. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import type { Point } from './drawing.ts';
   import { initialsOf, shortName } from './look.ts';
@@ -8,7 +8,7 @@
     member: MemberInfo;
     at: Point;
     colour: string;
-    /** 1 = keeps the first copy of what is pointed at; 0 = keeps none. */
+    /** Position in the preference list of the selected partition, starting at 1, or 0 if the member is not in it. */
     rank: number;
     dim: boolean;
     small: boolean;
@@ -18,7 +18,7 @@
   const radius = $derived(small ? 13 : 19);
 </script>
 
-<!-- A short way for the pointer; the keyboard has the legend. -->
+<!-- A shortcut for pointer users. Keyboard users select members in the legend. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <g
   class={['seat', member.liveness, { dim }]}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** All that the drawing says, as tables. */
+  /** The ring diagram's content as tables. */
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { sharesOf, type OwnerGroup } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';

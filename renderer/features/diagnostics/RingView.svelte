@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The ring: who keeps which part of the team's records, drawn or as tables, and one key on it. */
+  /** The Ring screen. It shows partition ownership as a diagram or as tables, and can locate one key. */
   import { CircleDashed, Table2 } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Banner from '../../ui/Banner.svelte';
@@ -31,7 +31,7 @@
     onReconnect: (handler) => app.onReconnect(handler),
   });
   onDestroy(() => screen.close());
-  // The address says which key is shown, and nothing else does: an answer is no reason to ask again.
+  // Only the route triggers a lookup. Without `untrack`, each response would trigger another.
   $effect(() => {
     const name = bucket === undefined || entryKey === undefined ? null : { bucket, key: entryKey };
     untrack(() => void screen.lookUp(name));

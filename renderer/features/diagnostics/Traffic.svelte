@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Hints that wait here, and partitions that are being moved. */
+  /** Lists queued hints and partition transfers. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';

@@ -1,4 +1,4 @@
-/** Recent events, kept up to date while they are looked at. */
+/** Keeps the list of recent events up to date while it is shown. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { ActivityEntry, Api, ApiEvent } from '../../../main/contract/index.ts';
 import { joinEntries, type Topic } from './lines.ts';
@@ -11,20 +11,20 @@ export interface ActivityPorts {
   readonly onReconnect: (handler: () => void) => () => void;
 }
 
-/** Some more than a member keeps. */
+/** Somewhat more than the member keeps. */
 const ENTRIES_MAX = 1_000;
 
 export class ActivityScreen {
   readonly #ports: ActivityPorts;
   readonly #closers: readonly (() => void)[];
   #latest = 0;
-  /** Latest first; `null` before the first answer. */
+  /** Newest first, or `null` until the first response. */
   entries = $state.raw<readonly ActivityEntry[] | null>(null);
-  /** ISO 8601: nothing before is known. */
+  /** When the log starts, in ISO 8601. */
   since = $state<string | null>(null);
-  /** Why the last answer did not come, or `null`. */
+  /** The error from the last refresh, or `null`. */
   trouble = $state<string | null>(null);
-  /** Empty = all of them. */
+  /** An empty set shows all topics. */
   readonly topics = new SvelteSet<Topic>();
   sought = $state('');
 
@@ -32,7 +32,7 @@ export class ActivityScreen {
     try {
       let page = await this.#ports.api.activity({ after: this.#latest });
       const isSame = page.since === this.since;
-      // The member has started anew, or is in another team: what was known is another story.
+      // The member restarted or changed teams, so the old revision is meaningless.
       if (!isSame && this.#latest > 0) page = await this.#ports.api.activity({});
       this.entries = joinEntries(isSame ? (this.entries ?? []) : [], page.entries, ENTRIES_MAX);
       this.since = page.since;

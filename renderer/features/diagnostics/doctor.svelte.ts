@@ -1,4 +1,4 @@
-/** The network doctor while it is looked at, and an address that is tried by hand. */
+/** Polls the network doctor's report, and dials addresses that the user enters. */
 import type { DialResult, DoctorReport } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
@@ -12,7 +12,7 @@ export type DoctorPorts = {
   readonly refreshTeam: () => Promise<void>;
 };
 
-/** Dials end and others come without an event. */
+/** Polling is needed because dial results raise no events. */
 const ASK_EVERY_MS = 3_000;
 
 export class Doctor {
@@ -23,16 +23,16 @@ export class Doctor {
   error = $state<string | null>(null);
   address = $state('');
   dialling = $state(false);
-  /** The result of the last address. */
+  /** The result of the last dial. */
   result = $state.raw<DialResult | null>(null);
-  /** Why it was not even tried. */
+  /** The error if the member rejected the address. */
   refusal = $state<string | null>(null);
 
   readonly keptAddresses = $derived.by(() => {
     const facts = this.report?.facts;
     return facts !== undefined && 'keptAddresses' in facts ? facts.keptAddresses : [];
   });
-  /** Without a place in a team there is nobody to dial. */
+  /** Only a team member can dial. */
   readonly canDial = $derived.by(() => {
     const facts = this.report?.facts;
     return facts !== undefined && 'network' in facts && facts.network !== null;

@@ -1,17 +1,14 @@
 /**
- * The ring as lines of a drawing. Position 0 is at twelve o'clock, positions rise clockwise, and
- * partition i of Q is the arc from i/Q to (i+1)/Q of a turn. Track 0 lies outermost and shows who keeps
- * the first copy of each partition, track 1 the second, and so on.
+ * Geometry of the ring diagram. Position 0 is at twelve o'clock and positions increase clockwise. Partition i of Q is
+ * the arc from i/Q to (i+1)/Q of a turn. Track 0 is outermost and shows each partition's first owner, track 1 the
+ * second, and so on.
  *
- *        0
- *      ·───·
- *     │  ↻  │    one path for each (track, member): what is drawn does not grow with Q
- *      ·───·
+ * There is one SVG path per track and member, so the number of elements does not grow with Q.
  */
 
-/** Half the side of the square that it is drawn in. */
+/** Half the side length of the SVG view box. */
 export const CENTRE = 220;
-/** Finer arcs than this are no longer seen: of a larger ring every so-manyth partition is drawn. */
+/** Finer arcs would be invisible, so larger rings are sampled. */
 const ARCS_MAX = 4_096;
 const TURN = 2 * Math.PI;
 
@@ -25,14 +22,14 @@ export interface Track {
   readonly width: number;
 }
 
-/** From the first copy inwards. Copies beyond the last track are in the table. */
+/** Outermost first. Further replicas appear only in the table. */
 export const TRACKS: readonly Track[] = [
   { radius: 188, width: 22 },
   { radius: 169, width: 12 },
   { radius: 155, width: 12 },
 ];
 
-/** All arcs of one member on one track, as the `d` of a path to be stroked. */
+/** All arcs of one member on one track, as SVG path data. */
 export interface TrackPath {
   readonly member: string;
   readonly track: number;
@@ -52,14 +49,14 @@ export function pointAt(turn: number, radius: number): Point {
   return { x: round(CENTRE + radius * Math.sin(angle)), y: round(CENTRE - radius * Math.cos(angle)) };
 }
 
-/** The fraction of a turn at which a point of the drawing lies. */
+/** The inverse of `pointAt`. */
 export function turnAt({ x, y }: Point): number {
   const turn = Math.atan2(x - CENTRE, CENTRE - y) / TURN;
   return turn < 0 ? turn + 1 : turn;
 }
 
 export function arcPath(from: number, to: number, radius: number): string {
-  // An arc whose ends meet would not be drawn.
+  // SVG does not draw an arc whose end points coincide.
   if (to - from > 0.999) return `${arcPath(from, from + 0.5, radius)}${arcPath(from + 0.5, from + 0.999999, radius)}`;
   const [start, end] = [pointAt(from, radius), pointAt(to, radius)];
   return `M${start.x} ${start.y}A${radius} ${radius} 0 ${to - from > 0.5 ? 1 : 0} 1 ${end.x} ${end.y}`;
@@ -86,7 +83,7 @@ export function trackPaths(owners: readonly (readonly string[])[]): readonly Tra
   });
 }
 
-/** Neighbouring partitions of one owner are one arc. */
+/** Merges adjacent partitions with the same owner into one arc. */
 function arcsOf(owners: readonly (readonly string[])[], track: number): readonly Arc[] {
   const step = Math.max(1, Math.ceil(owners.length / ARCS_MAX));
   const arcs: Arc[] = [];
@@ -102,24 +99,24 @@ function arcsOf(owners: readonly (readonly string[])[], track: number): readonly
   return arcs;
 }
 
-/** Where members stand inside the ring, evenly, the first at twelve o'clock; one alone in the middle. */
+/** Spaces members evenly inside the ring, starting at twelve o'clock. A single member is centred. */
 export function seatAt(index: number, count: number): Point {
   return pointAt(index / Math.max(1, count), count <= 1 ? 0 : 92);
 }
 
-/** A line between two points that bends towards the middle, so that lines along the rim stay apart. */
+/** A curve that bends towards the centre, so that lines along the rim do not overlap. */
 export function bentPath(from: Point, to: Point): string {
   const towards = (a: number, b: number): number => round(((a + b) / 2) * 0.6 + CENTRE * 0.4);
   return `M${from.x} ${from.y}Q${towards(from.x, to.x)} ${towards(from.y, to.y)} ${to.x} ${to.y}`;
 }
 
-/** Where on such a line a number is written: its middle. */
+/** The midpoint of `bentPath`, where its label goes. */
 export function bentMiddle(from: Point, to: Point): Point {
   const middle = (a: number, b: number): number => round(0.25 * (a + b) + 0.5 * (((a + b) / 2) * 0.6 + CENTRE * 0.4));
   return { x: middle(from.x, to.x), y: middle(from.y, to.y) };
 }
 
-/** The fraction of a turn of a position of 32 hex digits. */
+/** Converts a ring position of 32 hex digits to a fraction of a turn. */
 export function turnOf(position: string): number {
   return Number.parseInt(position.slice(0, 12), 16) / 2 ** 48;
 }

@@ -1,6 +1,6 @@
 /**
- * Activity as lines to read: what happened, in words, latest first. Writes of one person into one bucket
- * that follow each other closely are one line, so that an import does not bury the day.
+ * Formats activity entries as lines, newest first. Consecutive writes by one member to one bucket share a line, so that
+ * an import does not flood the list.
  */
 import type { ActivityEntry } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/english-dates.ts';
@@ -19,14 +19,14 @@ export interface KeyLink {
 }
 
 export interface Line {
-  /** Id of the oldest part of its latest entry: it stays while the line grows. */
+  /** The id of the line's oldest entry, which is stable as the line grows. */
   readonly id: number;
   readonly kind: ActivityEntry['kind'];
   readonly topic: Topic;
-  /** ISO 8601, of the latest. */
+  /** Time of the newest entry, in ISO 8601. */
   readonly at: string;
   readonly words: string;
-  /** The consequence, in smaller letters below. Empty when there is nothing to say. */
+  /** Secondary text, or an empty string. */
   readonly detail: string;
   readonly keys: readonly KeyLink[];
 }
@@ -39,9 +39,9 @@ export interface Names {
   readonly self: string;
 }
 
-/** Writes further apart are lines of their own. */
+/** Writes further apart than this get separate lines. */
 const TOGETHER_MS = 10 * 60_000;
-/** A write that comes so long after it was made was away. */
+/** A write that arrives this long after it was made is shown as delayed. */
 const LATE_MS = 10 * 60_000;
 
 const TOPIC_OF: Readonly<Record<ActivityEntry['kind'], Topic>> = {
@@ -62,7 +62,7 @@ const TOPIC_OF: Readonly<Record<ActivityEntry['kind'], Topic>> = {
   trouble: 'trouble',
 };
 
-/** Joins entries with those that have come or grown: latest first, no more than `max`. */
+/** Merges new and updated entries into the known ones. Returns the newest `max`. */
 export function joinEntries(
   known: readonly ActivityEntry[],
   news: readonly ActivityEntry[],
@@ -72,7 +72,10 @@ export function joinEntries(
   return [...news, ...known.filter(({ id }) => !renewed.has(id))].sort((a, b) => b.revision - a.revision).slice(0, max);
 }
 
-/** @param entries Latest first. @param sought Words that have to occur. */
+/**
+ * @param entries Newest first.
+ * @param sought Search terms, all of which must match.
+ */
 export function linesOf(
   entries: readonly ActivityEntry[],
   names: Names,
@@ -89,12 +92,12 @@ export function linesOf(
     });
 }
 
-/** Records that the rules merged lately, each once: nobody was asked about them. */
+/** Counts the distinct records that were merged automatically. */
 export function mergedByItself(entries: readonly ActivityEntry[]): number {
   return new Set(entries.flatMap((entry) => (isMerged(entry) ? [nameOf(entry)] : []))).size;
 }
 
-/** Without versions edited apart that were merged by themselves since: nobody has to know. */
+/** Omits conflicts that were later merged automatically. */
 function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
   const settled = new Set<string>();
   return entries.filter((entry) => {
@@ -120,7 +123,7 @@ type Bundle = readonly [ActivityEntry, ...ActivityEntry[]];
 function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
   const found: [ActivityEntry, ...ActivityEntry[]][] = [];
   for (const entry of entries) {
-    // Devices merge in turns, so news of other kinds come between.
+    // Auto-merges are interleaved with other events, so look further back for their line.
     const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : found.at(-1);
     const before = last?.at(-1);
     if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);
@@ -233,7 +236,7 @@ function repeated(event: string, count: number): string {
   return count > 1 ? t('repeated', { event, count }) : event;
 }
 
-/** Lines under the day on which they happened: "Today", "Yesterday", "Monday 23 November". */
+/** Groups lines by day: "Today", "Yesterday", "Monday 23 November". */
 export function daysOf(
   lines: readonly Line[],
   nowMs: number,
@@ -257,7 +260,7 @@ function dayWords(date: Date, now: Date): string {
   return date.toDateString() === yesterday.toDateString() ? t('yesterday') : dateFormat(LONG_DAY).format(date);
 }
 
-/** One entry a line, oldest first: for programs and for whoever is asked for help. */
+/** Exports the entries as JSON Lines, oldest first. */
 export function toJsonLines(entries: readonly ActivityEntry[]): string {
   return [...entries]
     .reverse()

@@ -1,4 +1,4 @@
-/** Colours and words of members on the ring. */
+/** Colours and labels of members on the ring. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { COLOURS } from './ownership.ts';
 import { t } from './messages.ts';
@@ -8,7 +8,6 @@ export function colourOf(members: readonly MemberInfo[], memberId: string): stri
   return index < 0 ? 'var(--line-strong)' : `var(--member-${(index % COLOURS) + 1})`;
 }
 
-/** Two letters that stand for a member where its name has no room. */
 export function initialsOf(name: string): string {
   const words = name.split(/[\s._-]+/u).filter((word) => word !== '');
   const letters =
@@ -23,7 +22,7 @@ export function shortName(name: string): string {
   return letters.length > 14 ? `${letters.slice(0, 13).join('')}…` : name;
 }
 
-/** "Ada, then Ben and Cleo": first copy, further copies. */
+/** For example "Ada, then Ben, Cleo". */
 export function ownerWords(owners: readonly string[], nameOf: (member: string) => string): string {
   const [first, ...others] = owners.map(nameOf);
   if (first === undefined) return t('nobody');

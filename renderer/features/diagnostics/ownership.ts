@@ -1,36 +1,36 @@
-/** Counts the partitions of each member: for the words beside the ring and for the tables in its place. */
+/** Partition ownership statistics for the ring's captions and tables. */
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
-/** The colours of tokens.css; members beyond share them, and names tell them apart. */
+/** The number of member colours in tokens.css. Larger teams reuse them. */
 export const COLOURS = 8;
 
 export type Liveness = MemberInfo['liveness'];
 
 export interface Share {
-  /** Partitions of which a member keeps the first copy. */
+  /** Partitions for which the member is the first owner. */
   readonly first: number;
-  /** Partitions of which it keeps any copy. */
+  /** Partitions for which the member is any owner. */
   readonly any: number;
 }
 
-/** Partitions that the same members keep, in the same order. */
+/** Partitions with the same preference list. */
 export interface OwnerGroup {
   readonly owners: readonly string[];
   readonly partitions: number;
-  /** Copies whose members are here now. */
+  /** The number of owners that are online. */
   readonly atHand: number;
 }
 
 export interface Coverage {
   readonly partitions: number;
-  /** Most copies that any partition has. */
+  /** The largest replica count of any partition. */
   readonly copies: number;
-  /** Partitions that lack a copy at hand, by how many copies they do have at hand. */
+  /** `lacking[n]` counts the partitions that have an offline owner and exactly `n` online owners. */
   readonly lacking: readonly number[];
 }
 
-/** Members of the team, in an order that is the same at everybody's desk: that of their colours. */
+/** The current members sorted by id, so that every device assigns the same colours. */
 export function seated(members: readonly MemberInfo[]): readonly MemberInfo[] {
   return members
     .filter(({ status }) => status !== 'left' && status !== 'removed')
@@ -50,7 +50,7 @@ export function sharesOf(owners: readonly (readonly string[])[]): ReadonlyMap<st
   return shares;
 }
 
-/** Fewest copies at hand first, then the largest. */
+/** Sorted by fewest online owners, then by most partitions. */
 export function groupsOf(
   owners: readonly (readonly string[])[],
   isHere: (member: string) => boolean,
@@ -76,7 +76,10 @@ export function coverageOf(groups: readonly OwnerGroup[]): Coverage {
   return { partitions, copies, lacking };
 }
 
-/** The state of all copies in one or two sentences. @param wanted Copies that the team's default asks for. */
+/**
+ * Summarizes replica availability.
+ * @param wanted The team's default replica count.
+ */
 export function coverageWords(coverage: Coverage, wanted: number | 'all'): string {
   const { copies } = coverage;
   const text = availability(coverage);
@@ -96,15 +99,15 @@ function availability({ partitions, copies, lacking }: Coverage): string {
 
 export type CopyState = 'kept' | 'unsynced' | 'missing' | 'unreachable';
 
-/** One device that keeps a key, or should. */
+/** A device that holds a key or should hold it. */
 export interface KeeperRow {
   readonly member: string;
-  /** 1 = first primary; `null` = a stand-in. */
+  /** Position in the preference list, starting at 1, or `null` for a fallback replica. */
   readonly rank: number | null;
   readonly state: CopyState;
 }
 
-/** Primaries in their order, then stand-ins that hold something. */
+/** Returns the primaries in order, followed by the fallback replicas that hold data. */
 export function keepersOf(
   { primaries, holders }: Placement,
   livenessOf: (member: string) => Liveness | undefined,

@@ -1,4 +1,4 @@
-/** The ring on the screen: who keeps what, kept up to date, and where one key stands on it. */
+/** State of the Ring screen: current partition ownership and the placement of one key. */
 import type { Api, ApiEvent, KeyName, Placement, RingInfo } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
@@ -6,7 +6,7 @@ import { oneAtATime } from '../../ui/one-at-a-time.ts';
 export interface RingPorts {
   readonly api: Pick<Api, 'ring' | 'placement'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  /** The engine is back: events of the time between were missed. */
+  /** Fires when the connection to the member returns. Events may have been missed. */
   readonly onReconnect: (handler: () => void) => () => void;
 }
 
@@ -18,16 +18,16 @@ export class RingScreen {
   readonly #ports: RingPorts;
   readonly #closers: readonly (() => void)[];
   ring = $state.raw<RingInfo | null>(null);
-  /** Why the last answer did not come, or `null`. */
+  /** The error from the last refresh, or `null`. */
   trouble = $state<string | null>(null);
   lookup = $state.raw<Lookup | null>(null);
-  /** The member whose partitions are shown alone. */
+  /** The member whose partitions are highlighted. */
   selected = $state<string | null>(null);
-  /** The partition that the pointer or the keyboard is at. */
+  /** The partition under the pointer or keyboard cursor. */
   probed = $state<number | null>(null);
   showsTable = $state(false);
 
-  /** The last answer is kept when a new one fails. */
+  /** Keeps the previous ring if the request fails. */
   readonly refresh = oneAtATime(async () => {
     try {
       const ring = await this.#ports.api.ring({});
@@ -45,7 +45,7 @@ export class RingScreen {
       (placement): Lookup => ({ state: 'found', name: asked, placement }),
       (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: messageOf(error) }),
     );
-    // Somebody may have asked for another key meanwhile.
+    // Ignore the response if another key was requested in the meantime.
     if (this.lookup?.name === asked) this.lookup = answer;
   });
 
@@ -59,7 +59,7 @@ export class RingScreen {
     for (const close of this.#closers) close();
   }
 
-  /** Shows a key, or none. */
+  /** Shows a key's placement. `null` clears it. */
   lookUp(name: KeyName | null): Promise<void> {
     const known = this.lookup?.name;
     if (name === null) this.lookup = null;
@@ -72,7 +72,7 @@ export class RingScreen {
     this.selected = this.selected === member ? null : member;
   }
 
-  /** Moves round the ring, over its end too. */
+  /** Selects a partition, wrapping around the ring. */
   probe(partition: number): void {
     const count = this.ring?.partitions ?? 0;
     if (count > 0) this.probed = ((Math.floor(partition) % count) + count) % count;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The neighbour that was asked: the words to compare, and how it goes on. */
+  /** Shows the progress of a request to join a nearby team, and the words to compare. */
   import type { AskedNeighbour } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
@@ -70,7 +70,7 @@
     font-size: var(--size-l);
   }
   .words {
-    /* The same picture on both screens, and room for the longest word on a phone. */
+    /* Both devices use the same layout. The size leaves room for the longest word on a phone. */
     --words-across: 2;
     --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Between joining and being a member like any other: what is fetched, or why nothing comes. */
+  /** Shows the progress of the first sync, or connection help if no device is reachable. */
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Progress from '../../ui/Progress.svelte';
@@ -25,7 +25,7 @@
     doctor?.close();
   });
 
-  // Asked for only while nobody is reached.
+  // Run the doctor only while this device is isolated.
   $effect(() => {
     const isWanted = isolation.isSo;
     untrack(() => {

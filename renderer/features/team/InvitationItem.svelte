@@ -11,7 +11,7 @@
 
   interface Props {
     invite: InviteInfo;
-    /** The member that came by it, once its record is known here. */
+    /** The member that used the invitation, once its record has arrived. */
     member: MemberInfo | null;
     busy: boolean;
     onWithdraw: () => void;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The invitations that this device has made: who came by them, and which still open the door. */
+  /** Lists this device's open and used invitations. */
   import { MailX } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';

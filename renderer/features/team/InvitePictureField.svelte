@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A picture of the QR code: chosen, or pasted anywhere on the page. */
+  /** Reads an invitation from an image of its QR code, chosen as a file or pasted anywhere on the page. */
   import { QrCode } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';
@@ -37,7 +37,7 @@
 
   function onchange({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     void read(currentTarget.files?.[0]);
-    // The same file may be chosen again.
+    // Reset the input, so that choosing the same file again fires `change`.
     currentTarget.value = '';
   }
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The content of an invitation, before it is used. Nobody vouches for it but the words, compared by people. */
+  /** Previews an invitation. Its content is unverified until the users compare the words. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { InviteFacts } from '../../../main/contract/index.ts';
   import MemberWords from '../../ui/MemberWords.svelte';

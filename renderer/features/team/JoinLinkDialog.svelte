@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A `ringleaf://join/…` link was followed. Any page can hold one, so nothing happens by itself. */
+  /** Asks before using a `ringleaf://join/…` link, since any web page can contain one. */
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';

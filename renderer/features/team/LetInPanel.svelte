@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lets the computer of somebody nearby ask to join, and shows the words to compare. */
+  /** Lets a nearby computer ask to join, and shows the words to compare. */
   import { DoorOpen } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
@@ -105,7 +105,7 @@
   }
   .words {
     grid-column: 1 / -1;
-    /* The same picture on both screens, and room for the longest word on a phone. */
+    /* Both devices use the same layout. The size leaves room for the longest word on a phone. */
     --words-across: 2;
     --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
   }

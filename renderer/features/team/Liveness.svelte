@@ -11,7 +11,7 @@
   let { member }: Props = $props();
 
   const ICONS = { alive: CircleCheck, suspect: CircleHelp, down: CircleOff };
-  /** Whoever was just let in begins anew with its network: that is no trouble yet. */
+  /** A new member restarts its network after joining, so a brief silence is normal. */
   const isConnecting = $derived(member.status === 'joining' && member.liveness === 'suspect');
   const Icon = $derived(isConnecting ? CircleDashed : ICONS[member.liveness]);
   const app = getApp();

@@ -13,7 +13,7 @@
 
   interface Props {
     member: MemberInfo;
-    /** Absent where nobody can be removed from. */
+    /** `undefined` if this device cannot remove members. */
     onRemove: (() => void) | undefined;
   }
   let { member, onRemove }: Props = $props();
@@ -111,7 +111,7 @@
     .alive {
       justify-self: end;
     }
-    /* Beside the words. */
+    /* Moves beside the six words. */
     .rest {
       grid-row: auto;
       grid-column: 3;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Teams nearby whose people let somebody in, just now. */
+  /** Lists nearby teams that currently accept join requests. */
   import { Radar, TriangleAlert } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
@@ -11,9 +11,9 @@
   interface Props {
     neighbours: Neighbours;
     welcome: Welcome;
-    /** The name of the person is asked for here. */
+    /** Whether to show the field for the user's name. */
     asksAbove: boolean;
-    /** The writing goes on there. */
+    /** Whether that field takes the focus. */
     isNext: boolean;
   }
   let { neighbours, welcome, asksAbove, isNext }: Props = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** All that a phone sees once its key is void. */
+  /** The only screen that a phone sees once its key is invalid. */
   import { Lock } from '@lucide/svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { t } from './messages.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The person who comes in with this device. Optional; an earlier name is there already. */
+  /** The optional field for the user's name, prefilled if a name was saved earlier. */
   import Field from '../../ui/Field.svelte';
   import type { Welcome } from './team.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
     welcome: Welcome;
-    /** The writing goes on here. */
+    /** Whether the field takes the focus. */
     isNext?: boolean;
   }
   let { welcome, isNext = false }: Props = $props();

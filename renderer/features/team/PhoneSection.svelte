@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Phones in the same network, each with a key of its own that can be taken back. */
+  /** Lists the connected phones. Each has its own key, which can be revoked. */
   import { Smartphone } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Badge from '../../ui/Badge.svelte';

@@ -27,11 +27,11 @@
   const alone = $derived(members.length === 1);
   const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
 
-  /** Invitations by which somebody may come yet. */
+  /** Used for the count of open invitations. */
   const invitations = new Invitations({ client: app.client, onWithdrawn: () => undefined });
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
   onDestroy(app.onReconnect(() => void invitations.refresh()));
-  /** A dialog that was open may have made or withdrawn one. */
+  /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
   $effect(() => void (app.overlays.open === null && untrack(() => void invitations.refresh())));
   const open = $derived(invitations.all?.filter(({ used }) => used === null).length ?? 0);
 
@@ -115,7 +115,7 @@
   {/if}
   {#if former.length > 0}<FormerMembers members={former} />{/if}
   {#if alone && !isOut}
-    <!-- No taller than its words: more follows below. -->
+    <!-- The wrapper keeps the empty state from filling the page, since more content follows. -->
     <div class="alone">
       <EmptyState title={t('alone')} text={t('aloneText')}>
         {#snippet icon()}<UserPlus />{/snippet}

@@ -10,7 +10,7 @@
 
   interface Props {
     welcome: Welcome;
-    /** The name of the person is asked for here. */
+    /** Whether to show the field for the user's name. */
     asksBelow?: boolean;
   }
   let { welcome, asksBelow = true }: Props = $props();
@@ -23,7 +23,7 @@
     untrack(() => welcome.readInvite());
   });
 
-  /** One begins by writing. Whoever chooses between the two ways later stays at them. */
+  /** Focus the field only on first render, so that switching modes keeps the focus on the radio buttons. */
   let isBegun = false;
   function begin(field: HTMLInputElement): void {
     if (!isBegun) field.focus();

@@ -1,16 +1,16 @@
 <script lang="ts">
-  /** The page of a device that is not yet a member like any other: the leaf, a title, one column. */
+  /** One-column layout for the screens shown before and during joining. */
   import type { Snippet } from 'svelte';
   import Leaf from '../../ui/Leaf.svelte';
 
   interface Props {
     title: string;
     testid: string;
-    /** Width of the column, a CSS length. */
+    /** The column's width, as a CSS length. */
     width: string;
     /** The text under the title. */
     intro: Snippet;
-    /** The leaf beside the title, without the intro: where the page has much to show that must be in sight at once. */
+    /** Puts the logo beside the title and omits the intro, to fit more content without scrolling. */
     compact?: boolean;
     banners: Snippet;
     children: Snippet;

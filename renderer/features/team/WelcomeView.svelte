@@ -21,7 +21,7 @@
   onDestroy(() => neighbours.close());
   const asked = $derived(neighbours.info.asked);
 
-  /** Who joins is asked for a name above the first thing that it is for. Whoever is about to type below goes on there. */
+  /** Once a nearby team appears, the name field is shown above it. It also stays below if the user is typing there. */
   let asksAbove = $state(false);
   let place = $state.raw<PersonPlace>({ asksBelow: true, isNext: false });
   let isTouched = false;

@@ -1,10 +1,10 @@
-/** Leaving the team, and taking out a member that will not come back: each asks once, in words. */
+/** Confirms and performs leaving the team or removing a member. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isCode, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** The window is not held longer; a leave goes on by itself. */
+/** How long the dialog waits. Leaving then continues in the background. */
 const LEAVE_WAITS_MS = 4_000;
 
 export type Departing = { readonly kind: 'leave' } | { readonly kind: 'remove'; readonly member: MemberInfo };
@@ -13,7 +13,7 @@ export interface DeparturePorts extends Pick<App, 'members' | 'nameOf' | 'refres
   readonly client: Pick<App['client'], 'leave' | 'removeMember'>;
 }
 
-/** Tells what has been done. */
+/** Shows a success message. */
 type Announce = (words: string) => void;
 
 export class Departure {
@@ -22,7 +22,7 @@ export class Departure {
   asked = $state.raw<Departing | null>(null);
   busy = $state(false);
   error = $state<string | null>(null);
-  /** Nobody else stays: what this device keeps goes to nobody. Before the members are known, nobody can say so. */
+  /** True if no other member would remain. False until the member list has loaded. */
   readonly alone = $derived.by(
     () =>
       this.#app.members.length > 0 &&
@@ -63,7 +63,7 @@ export class Departure {
   async #leave(): Promise<void> {
     const { client } = this.#app;
     const { alone } = this;
-    // Somebody may have joined whom this window does not know of yet: only the member can say that nobody stays.
+    // The window's member list may be stale, so force only after the member confirms that it is the last one.
     const { status, setAside, waitingFor } = await client
       .leave({ timeoutMs: LEAVE_WAITS_MS })
       .catch((error: unknown) => {

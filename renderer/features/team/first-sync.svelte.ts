@@ -1,26 +1,26 @@
-/** How far a device that has just joined is with fetching what it is to keep. */
+/** Progress of the first sync after joining. */
 import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
 
-/** Sooner, or with less of it here, nobody can tell how long the rest takes. */
+/** No estimate is shown until this much time has passed and this share has arrived. */
 const TOLD_AFTER_MS = 5_000;
 const TOLD_SHARE = 0.2;
-/** Nothing has come for so long: what it took until then says nothing of the rest. */
+/** The estimate is hidden after this long without progress. */
 const STALLED_MS = 10_000;
 const MINUTE_MS = 60_000;
 
 export class FirstSync {
   #isSkipped = $state(false);
   #isJoining = $state(false);
-  /** The most that was to be fetched: partitions, which have about as many records each. */
+  /** The peak number of partitions to fetch. Partitions hold roughly equal numbers of records. */
   most = $state(0);
   owed = $state(0);
-  /** Notes, records and files that this device has by now. */
+  /** Records stored locally so far. */
   here = $state(0);
-  /** Devices that are being fetched from now. */
+  /** The number of devices that are sending data. */
   sources = $state(0);
-  /** As far as it can be told. */
+  /** `null` if there is no estimate. */
   minutesLeft = $state<number | null>(null);
   #beganMs = 0;
   #lastMs = 0;
@@ -41,7 +41,7 @@ export class FirstSync {
       return;
     }
     const { owed, underWay } = status.transfers;
-    // Nobody was reached before: that time says nothing, either.
+    // Restart the clock until the first partition arrives, so that time spent connecting does not count.
     if (owed >= this.most) this.#beganMs = nowMs;
     if (owed !== this.owed) this.#lastMs = nowMs;
     this.most = Math.max(this.most, owed);

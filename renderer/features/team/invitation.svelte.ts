@@ -1,15 +1,14 @@
-/** Getting others into the team: a new invitation, and those that this device has made. */
+/** Creates invitations, and lists those issued by this device. */
 import type { InviteInfo, NewInvite } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** How long an invitation may be used. */
 const INVITE_EXPIRES_IN_S = 24 * 3_600;
 
 export class Invitation {
   readonly #client: Client;
   made = $state.raw<NewInvite | null>(null);
-  /** The member that came in by it. */
+  /** Who used the invitation, or `null` while it is open. */
   used = $state.raw<InviteInfo['used']>(null);
   error = $state<string | null>(null);
   copied = $state(false);
@@ -30,7 +29,7 @@ export class Invitation {
     }
   }
 
-  /** Finds out whether somebody came: asked whenever the members have changed. */
+  /** Checks whether the invitation was used. Call when the member list changes. */
   async look(): Promise<void> {
     const { made } = this;
     if (made === null) return;
@@ -56,10 +55,10 @@ export interface InvitationsInit {
 
 export class Invitations {
   readonly #init: InvitationsInit;
-  /** `null` before the first answer. */
+  /** `null` until the first response. */
   all = $state.raw<readonly InviteInfo[] | null>(null);
   error = $state<string | null>(null);
-  /** The id of the one that is being withdrawn. */
+  /** The id of the invitation being withdrawn. */
   busy = $state<string | null>(null);
 
   constructor(init: InvitationsInit) {
@@ -75,7 +74,7 @@ export class Invitations {
     }
   }
 
-  /** It may have been used, or have expired, meanwhile: then the list says so. */
+  /** Reloads the list on failure, because the invitation may have been used or may have expired. */
   async withdraw(inviteId: string): Promise<void> {
     if (this.busy !== null) return;
     this.busy = inviteId;

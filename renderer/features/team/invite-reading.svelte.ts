@@ -1,9 +1,9 @@
-/** Reads an invitation as it is typed, pasted or taken from a picture. */
+/** Parses an invitation as it is typed, pasted or scanned. */
 import type { InviteFacts } from '../../../main/contract/index.ts';
 import { CallError, messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** Whoever types on is not told of half a code. */
+/** Debounces parsing, so that a half-typed code shows no error. */
 const PAUSE_MS = 250;
 
 export class InviteReading {
@@ -17,7 +17,7 @@ export class InviteReading {
     this.#client = client;
   }
 
-  /** The text given last is the one that is told of. */
+  /** Only the result for the latest text is kept. */
   read(text: string): void {
     this.#turn += 1;
     clearTimeout(this.#timer);

@@ -1,10 +1,10 @@
-/** Teams nearby, for a device that is in none: the list fills by itself, and one of them is asked. */
+/** Polls for nearby teams while this device has none, and asks one of them to admit it. */
 import type { NeighbourInfo, NeighboursInfo } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 
 type NeighbourClient = Pick<Client, 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking'>;
 
-/** The member goes on looking while it is asked. */
+/** Polling also keeps the member's discovery running. */
 const LOOK_EVERY_MS = 1_000;
 const NOBODY: NeighboursInfo = { isLooking: false, neighbours: [], asked: null };
 
@@ -12,7 +12,7 @@ export class Neighbours {
   readonly #client: NeighbourClient;
   readonly #timer: ReturnType<typeof setInterval>;
   info = $state.raw<NeighboursInfo>(NOBODY);
-  /** Why a neighbour could not be asked at all. */
+  /** The error if the request could not even be started. */
   error = $state<string | null>(null);
 
   constructor(client: NeighbourClient) {
@@ -21,12 +21,12 @@ export class Neighbours {
     void this.#look();
   }
 
-  /** Those that give the same names as another: only the words tell them apart. */
+  /** True if another host advertises the same names. Only the words can tell the two apart. */
   isDouble({ id, team, person }: NeighbourInfo): boolean {
     return this.info.neighbours.some((other) => other.id !== id && other.team === team && other.person === person);
   }
 
-  /** @param who The person who comes in, if that has changed. */
+  /** @param who The user's name, if it has changed. */
   async ask({ id }: Pick<NeighbourInfo, 'id'>, who: { readonly person?: string | null }): Promise<void> {
     this.error = null;
     try {
@@ -37,7 +37,7 @@ export class Neighbours {
     }
   }
 
-  /** The person has compared the words. */
+  /** Confirms that the words match. */
   async confirm(): Promise<void> {
     this.info = await this.#client.confirmWords({}).catch(() => this.info);
   }
@@ -50,7 +50,7 @@ export class Neighbours {
     clearInterval(this.#timer);
   }
 
-  /** While this device comes in, and while the member is away, the last answer stays. */
+  /** Keeps the previous result if the call fails, as it does while joining or disconnected. */
   async #look(): Promise<void> {
     this.info = await this.#client.neighbours({}).catch(() => this.info);
   }

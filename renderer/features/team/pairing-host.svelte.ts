@@ -1,4 +1,4 @@
-/** Letting in a device nearby: whether the door is open, and who asks. Known on every screen. */
+/** The admitting side of pairing: whether it is open, and which device is asking. All screens share this state. */
 import type { DoorInfo } from '../../../main/contract/index.ts';
 import { writerAt, writerShort } from '../../client/writer.ts';
 import { isCode, messageOf, type Client } from '../../client/client.ts';
@@ -11,7 +11,7 @@ const CLOSED: DoorInfo = { openUntil: null, asking: null };
 export class LettingIn {
   readonly #client: DoorClient;
   info = $state.raw<DoorInfo>(CLOSED);
-  /** Why the last thing that was asked for was not done. */
+  /** The error from the last action, or `null`. */
   error = $state<string | null>(null);
   busy = $state(false);
 
@@ -19,7 +19,7 @@ export class LettingIn {
     this.#client = client;
   }
 
-  /** Called at each news of the door. */
+  /** Call on each `door` event. */
   async look(): Promise<void> {
     try {
       this.info = await this.#client.door({});
@@ -36,7 +36,7 @@ export class LettingIn {
     return this.#do(() => this.#client.closeDoor({}));
   }
 
-  /** Returns who was let in, by a short name. */
+  /** Returns the short name of the admitted user, or `null` if nobody was admitted. */
   async answer(isWelcome: boolean): Promise<string | null> {
     const { asking } = this.info;
     if (asking === null) return null;

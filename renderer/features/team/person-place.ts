@@ -1,13 +1,13 @@
-/** Where the name of a person who joins is asked for, when the first team nearby appears above the form. */
+/** Where the field for the user's name goes when the first nearby team appears above the form. */
 export interface PersonPlace {
   readonly asksBelow: boolean;
-  /** The cursor goes to the name above. */
+  /** Whether the focus moves to the field above. */
   readonly isNext: boolean;
 }
 
 /**
- * @param field The one with the cursor.
- * @param isTouched Somebody has clicked or typed on the page, and is about to write where the cursor is.
+ * @param field The focused text field, if any.
+ * @param isTouched True if the user has clicked or typed, and so probably means to use that field.
  */
 export function personPlace(field: { readonly value: string } | null, isTouched: boolean): PersonPlace {
   const staysBelow = field !== null && (isTouched || field.value !== '');

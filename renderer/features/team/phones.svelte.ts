@@ -1,4 +1,4 @@
-/** Phones that may use this device's window, and how one more is let in. */
+/** Lists, adds and revokes the phones that may use this device. */
 import type { Api, NewPhone, PhoneInfo, Phones } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
 
@@ -6,10 +6,10 @@ export type PhonePorts = Pick<Api, 'phones' | 'addPhone' | 'removePhone'>;
 
 export class PhoneList {
   readonly #api: PhonePorts;
-  /** `null` before the first answer. */
+  /** `null` until the first response. */
   all = $state.raw<Phones | null>(null);
   error = $state<string | null>(null);
-  /** Id of the one whose key is being taken back. */
+  /** The id of the phone being revoked. */
   busy = $state<string | null>(null);
 
   constructor(api: PhonePorts) {
@@ -25,7 +25,7 @@ export class PhoneList {
     }
   }
 
-  /** It may have expired meanwhile: then the list says so. */
+  /** Reloads the list on failure, because the phone's key may have expired. */
   async takeBack({ phoneId }: PhoneInfo): Promise<void> {
     if (this.busy !== null) return;
     this.busy = phoneId;
@@ -44,7 +44,7 @@ export class PhoneList {
 export class PhoneAdding {
   readonly #api: PhonePorts;
   name = $state('');
-  /** The address that the phone will use; empty: the likeliest. */
+  /** The address that the phone will connect to. An empty string selects the most likely one. */
   host = $state('');
   made = $state.raw<NewPhone | null>(null);
   busy = $state(false);
@@ -69,7 +69,7 @@ export class PhoneAdding {
     }
   }
 
-  /** The phone that came in by the code that is shown. */
+  /** Returns the phone that scanned the displayed code, if any. */
   cameIn(phones: Phones | null): PhoneInfo | undefined {
     return phones?.phones.find(({ phoneId, seenAt }) => phoneId === this.made?.phoneId && seenAt !== null);
   }

@@ -1,4 +1,4 @@
-/** Getting into a team. */
+/** State of the form that creates or joins a team. */
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
 import { errorOfField } from '../../client/field-error.ts';
@@ -8,23 +8,23 @@ export class Welcome {
   readonly #app: App;
   mode = $state<'create' | 'join'>('create');
   name = $state('');
-  /** The person who comes in; may stay empty. */
+  /** The user's name, which is optional. */
   person = $state('');
-  /** The name that this device has from an earlier time. */
+  /** The user's name as saved on this device. */
   #remembered = '';
   invite = $state('');
   readonly reading: InviteReading;
   busy = $state(false);
   #failure = $state.raw<unknown>(null);
   readonly personError = $derived(this.#failure === null ? null : errorOfField(this.#failure, 'person'));
-  /** The refusal, unless it is about the person. */
+  /** Any error except one about the user's name. */
   readonly error = $derived(this.#failure !== null && this.personError === null ? messageOf(this.#failure) : null);
   /** Called once this device is in a team. */
   onDone: () => void = () => undefined;
 
   readonly ready = $derived((this.mode === 'create' ? this.name : this.invite).trim() !== '');
 
-  /** The person, if it is another one than this device knows. */
+  /** Contains the user's name only if it differs from the saved one. */
   get who(): { readonly person?: string | null } {
     const person = this.person.trim();
     return person === this.#remembered ? {} : { person: person || null };
@@ -41,7 +41,7 @@ export class Welcome {
     this.#failure = null;
   }
 
-  /** Call when `invite` has changed. What was wrong with the former one is not wrong with this. */
+  /** Call when `invite` changes. Clears the previous error. */
   readInvite(): void {
     this.#failure = null;
     this.reading.read(this.invite);
@@ -57,7 +57,7 @@ export class Welcome {
       if (this.mode === 'create') await this.#app.client.createTeam({ name: this.name.trim(), ...who });
       else await this.#app.client.join({ invite: this.invite.trim(), ...who });
       await this.#app.refresh();
-      // Whoever went somewhere meanwhile stays there.
+      // Do not redirect if the user navigated in the meantime.
       if (this.#app.router.route === route) this.#app.router.replace({ screen: 'keys' });
       this.onDone();
     } catch (error) {
@@ -67,7 +67,7 @@ export class Welcome {
     }
   }
 
-  /** Asks without changing anything; what somebody has typed meanwhile stays. */
+  /** Loads the saved name, keeping anything typed in the meantime. `rename({})` changes nothing. */
   async #remember(): Promise<void> {
     const { person } = await this.#app.client.rename({}).catch(() => ({ person: null }));
     this.#remembered = person ?? '';

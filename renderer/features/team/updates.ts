@@ -1,4 +1,4 @@
-/** Whether others of the team run a newer Ringleaf. It is only said: nothing installs itself. */
+/** Detects members that run a newer release. The app only shows a notice and never updates itself. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
@@ -19,7 +19,7 @@ export function newerRelease(
   return { release: newest, words: t('newerRelease', { count: newer.length, total: team.length }) };
 }
 
-/** By the numbers of a release; what stands behind a hyphen does not count. */
+/** Compares version numbers, ignoring prerelease and build suffixes. */
 function compare(a: string, b: string): number {
   const [left, right] = [a, b].map((release) => (release.split(/[-+]/)[0] ?? '').split('.').map(Number));
   for (let at = 0; at < 3; at += 1) {

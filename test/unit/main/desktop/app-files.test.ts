@@ -24,12 +24,12 @@ for (const path of [
   'x',
   `${'a'.repeat(3_000)}.js`,
 ]) {
-  test(`no file outside, hidden or of an unknown kind: ${path.slice(0, 40)}`, () => {
+  test(`hidden, unknown and outside files are not served: ${path.slice(0, 40)}`, () => {
     assert.equal(appFileOf(`app://ringleaf/${path}`), null);
   });
 }
 
-test('.. that the URL itself resolves stays inside', () => {
+test('a URL with resolved dot segments stays inside the folder', () => {
   assert.equal(appFileOf('app://ringleaf/../../index.html')?.path, 'index.html');
 });
 
@@ -41,19 +41,19 @@ for (const url of [
   '',
   'x',
 ]) {
-  test(`a foreign origin is none of ours: ${url}`, () => {
+  test(`a foreign origin is rejected: ${url}`, () => {
     assert.equal(isAppUrl(url), false);
     assert.equal(appFileOf(url), null);
   });
 }
 
-test('home is the page at any route, nothing else', () => {
+test('only the main page, at any route, counts as home', () => {
   assert.equal(isHomeUrl('app://ringleaf/#/welcome?invite=a'), true);
   assert.equal(isHomeUrl('app://ringleaf/safe-mode'), false);
   assert.equal(isHomeUrl('app://ringleaf/?x=1'), false);
 });
 
-test('DM-19 the system opens the web and mail, and no program', () => {
+test('DM-19 only web and mail URLs are opened externally', () => {
   for (const url of ['https://example.org/a', 'http://127.0.0.1:8080', 'mailto:ada@example.org'])
     assert.equal(isOutsideUrl(url), true, url);
   for (const url of [

@@ -18,11 +18,11 @@ test('DM-8 the folder is that of the XDG specification', () => {
   assert.equal(autostartDir({ XDG_CONFIG_HOME: 'relative' }, '/home/ada'), '/home/ada/.config/autostart');
 });
 
-test('DM-8 a command is quoted for both readers of the entry', () => {
+test('DM-8 a command is escaped at both levels of the entry', () => {
   const text = autostartText(['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
   assert.match(text, /^\[Desktop Entry\]\nType=Application\nName=Ringleaf\n/);
   const exec = /^Exec=(.*)$/m.exec(text)?.[1] ?? '';
-  // The reverse, as a desktop does it: the string's escapes, then the quoted arguments.
+  // Parses the entry as a desktop does: string escapes first, then quoted arguments.
   const args = [...exec.replaceAll('\\\\', '\\').matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, quoted = '']) =>
     quoted.replace(/\\(.)/g, '$1').replaceAll('%%', '%'),
   );
@@ -31,7 +31,7 @@ test('DM-8 a command is quoted for both readers of the entry', () => {
   assert.throws(() => autostartText(['a\nExec=evil']));
 });
 
-/** The rules of `CommandLineToArgvW`, read the other way round. */
+/** Splits a command line by the rules of `CommandLineToArgvW`. */
 function windowsArguments(line: string): string[] {
   const args: string[] = [];
   let [current, quoted, begun] = ['', false, false];
@@ -49,7 +49,7 @@ function windowsArguments(line: string): string[] {
   return begun || current !== '' ? [...args, current] : args;
 }
 
-test('DM-143 a data folder with a blank is one argument', () => {
+test('DM-143 a data folder with a space stays one argument', () => {
   const args = ['--data-dir', 'C:\\Users\\Ada Lovelace\\My Data\\', '--hidden'];
   assert.equal(args.map(windowsArgument).join(' '), '--data-dir "C:\\Users\\Ada Lovelace\\My Data\\\\" --hidden');
   for (const hard of [args, ['a\\"b c', '', '\\\\server\\d e'], ['"', 'tab\there']])
@@ -81,7 +81,7 @@ test('DM-8 a start at login is hidden, on any data folder', () => {
   assert.deepEqual(launchOf(['ringleaf', '--data-dir', '/d'], surroundings).dataDirArgs, ['--data-dir', '/d']);
 });
 
-test('DM-24 a start that follows another shows itself, and follows its own link only', () => {
+test('DM-24 a relaunch is visible and gets only the new link', () => {
   const first = ['app', '--data-dir', '/d', '--hidden', 'ringleaf://join/old'];
   assert.deepEqual(argsAnew(first, null), ['app', '--data-dir', '/d']);
   assert.deepEqual(argsAnew(first, { invite: 'new' }), ['app', '--data-dir', '/d', 'ringleaf://join/new']);

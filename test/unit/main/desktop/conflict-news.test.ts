@@ -12,7 +12,7 @@ import {
   TOLD_MAX,
 } from '../../../../main/desktop/conflict-news.ts';
 
-/** Runs events and timers in time; what was shown, when. */
+/** Runs events and timers in order, and returns each notification with its time. */
 function run(
   events: readonly (readonly [number, ConflictNewsEvent])[],
   untilMs: number,
@@ -58,7 +58,7 @@ test('DM-3 notifications keep the quiet time, despite many conflicts', () => {
   assert.ok(shown.length <= 5);
 });
 
-test('DM-3 a conflict is told of once, and only while open', () => {
+test('DM-3 a conflict is reported once, and only while unresolved', () => {
   assert.deepEqual(
     run(
       [
@@ -84,7 +84,7 @@ test('DM-3 a conflict is told of once, and only while open', () => {
   );
 });
 
-test('DM-3 what is remembered is bounded', () => {
+test('DM-3 the list of reported conflicts is bounded', () => {
   let state = NO_NEWS;
   for (let nth = 0; nth < 3 * TOLD_MAX; nth += 1) {
     state = conflictNewsStep(state, conflict(`k${nth}`), nth).state;
@@ -93,7 +93,7 @@ test('DM-3 what is remembered is bounded', () => {
   assert.ok(state.gathered.length <= TOLD_MAX && state.told.length <= TOLD_MAX);
 });
 
-test('DM-4 one conflict opens itself, several open the inbox', () => {
+test('DM-4 a notification opens one conflict directly, several as a list', () => {
   const one: ConflictKey = { bucket: 'no/tes', key: 'a b' };
   assert.deepEqual(notificationWords([one], true), {
     title: 'A record was changed by two people',
@@ -112,7 +112,7 @@ test('DM-4 one conflict opens itself, several open the inbox', () => {
   assert.ok(notificationWords([{ bucket: 'b', key: '🌱'.repeat(500) }], true).body.length < 130);
 });
 
-test('DM-5 writes of this device are its own doing', () => {
+test('DM-5 conflicts caused by local writes are recognized', () => {
   const now = 1_000_000;
   const by = (writtenBy: string, writtenAtMs: number): { writtenBy: string; writtenAtMs: number } => ({
     writtenBy,

@@ -24,7 +24,7 @@ test('DM-19 a misspelled word has suggestions and can be learned', () => {
   assert.deepEqual(shown({ misspelledWord: 'Müllabfuhr' }).slice(0, 2), ['No suggestions', 'learn Müllabfuhr']);
 });
 
-test('DM-19 the menu has what can be done at its place', () => {
+test('DM-19 the context menu offers only actions that apply', () => {
   assert.deepEqual(shown({}), ['Cut', 'Copy', 'Paste', 'Paste without format', '–', 'Select all']);
   assert.deepEqual(shown({ isEditable: false }), []);
   assert.deepEqual(shown({ isEditable: false, selectionText: 'word' }), ['Copy']);

@@ -1,12 +1,12 @@
-/** Electron's `safeStorage` as it behaves: a secret for each account, which a reset replaces. */
+/** A fake of Electron's `safeStorage`, with one secret per account that a reset replaces. */
 export class FakeSafeStorage {
   backend = 'gnome_libsecret';
   isAvailable = true;
-  /** Stands for the secret of the account's keyring. */
+  /** The secret in the account's keyring. */
   keyring = 'ada-1';
-  /** The mark that Chromium writes before it. */
+  /** The version prefix that Chromium adds to the ciphertext. */
   mark = 'v11';
-  /** How often the keychain itself was asked for anything. */
+  /** The number of keychain accesses. */
   asked = 0;
 
   isEncryptionAvailable(): boolean {

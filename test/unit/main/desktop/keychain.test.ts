@@ -1,4 +1,3 @@
-/** SC-17, SC-18: what the desktop asks of this computer's keychain, and what it says where there is none. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
@@ -8,7 +7,7 @@ import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
 
-/** The member's keychain over the shell's, as the two processes have it. */
+/** Connects the member's keychain proxy to the system keychain, as in the two real processes. */
 function started(storage: SafeStorage, platform = 'linux'): KeychainAtParent {
   const system = new SystemKeychain(platform, storage);
   const member: KeychainAtParent = new KeychainAtParent((message) => {
@@ -64,7 +63,7 @@ test('SC-18 Electron’s own fallback does not count as a keychain', async () =>
   assert.equal(new SystemKeychain('freebsd', new FakeSafeStorage()).standing.isUsable, false);
 });
 
-test('SC-18 to know how it stands asks the keychain for nothing', () => {
+test('SC-18 checking availability does not access the keychain', () => {
   const storage = new FakeSafeStorage();
   assert.deepEqual(new SystemKeychain('linux', storage).standing, {
     isUsable: true,
@@ -73,7 +72,7 @@ test('SC-18 to know how it stands asks the keychain for nothing', () => {
   assert.equal(storage.asked, 0);
 });
 
-test('SC-18 an unavailable keychain is told from one that forgot', async () => {
+test('SC-18 a locked keychain and a reset one give different errors', async () => {
   const storage = new FakeSafeStorage();
   const sealed = await started(storage).seal(SECRET);
   storage.isAvailable = false;
@@ -117,7 +116,7 @@ test('SC-18 a keychain that loses secrets is not used', async () => {
   );
 });
 
-test('SC-17 answers find their questions; what is none is no message', async () => {
+test('SC-17 responses match their requests, and invalid messages are ignored', async () => {
   const asked: number[] = [];
   const member = new KeychainAtParent(({ id }) => asked.push(id));
   const [one, two] = [member.seal(SECRET), member.open(SECRET)];

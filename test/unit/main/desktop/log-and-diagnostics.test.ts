@@ -35,7 +35,7 @@ test('DM-9 the log keeps within its files across restarts', () => {
   });
 });
 
-test('DM-9 log lines are bounded, and failing disks only cost those', () => {
+test('DM-9 log lines are bounded, and write errors are ignored', () => {
   inFolder((folder) => {
     const log = new LogFile(join(folder, 'a.log'), 100_000);
     log.write('x'.repeat(1_000_000));
@@ -47,7 +47,7 @@ test('DM-9 log lines are bounded, and failing disks only cost those', () => {
   });
 });
 
-test('DM-9 bytes are cut into lines, however they come', () => {
+test('DM-9 output is split into lines regardless of chunk boundaries', () => {
   const lines: string[] = [];
   const cut = lineCutter((line) => lines.push(line));
   for (const text of ['a', 'b\nc\n\nd', 'e\n', 'y'.repeat(40_000)]) cut(text);

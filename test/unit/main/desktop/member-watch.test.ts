@@ -1,4 +1,3 @@
-/** What the shell makes of its member's events and answers. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { GATHER_MS } from '../../../../main/desktop/conflict-news.ts';
@@ -20,7 +19,7 @@ const apart = (...values: readonly string[]): object => ({
   siblings: values.map((value, at) => version(`${'bc'[at]}:1`, value)),
 });
 
-/** By call and its key or bucket; absent: the member refuses. */
+/** Responses by call and key or bucket. A missing entry makes the call fail. */
 const ANSWERS: Readonly<Record<string, unknown>> = {
   'getBucket stock': { merging: 'auto' },
   'getBucket ledger': { merging: 'people' },
@@ -46,7 +45,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   return watch;
 }
 
-test('DM-3 what members still merge by themselves is not told of', async (context) => {
+test('DM-3 conflicts that auto-merge will resolve are not reported', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   let nowMs = 0;
   context.mock.method(performance, 'now', () => nowMs);

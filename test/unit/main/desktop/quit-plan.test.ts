@@ -47,7 +47,7 @@ test('DM-6 a safe device quits at once', () => {
   );
 });
 
-test('DM-6 waiting copies get time, at first in silence', () => {
+test('DM-6 pending copies delay quitting, at first without a window', () => {
   const run = beginQuit(0, true);
   for (const waiting of [
     HINTS,
@@ -78,15 +78,15 @@ test('DM-6 quitting always ends by its deadline', () => {
   assert.equal(quitMove(beginQuit(0, true), null, ANSWER_MAX_MS).kind, 'quit');
 });
 
-test('DM-6 "Wait" gives it longer', () => {
+test('DM-6 "Wait" extends the deadline', () => {
   const run = waitOn(beginQuit(0, true), 10_000);
   const move = quitMove(run, HINTS, QUIT_DEADLINE_MS + 1);
   assert.ok(move.kind === 'show');
   assert.match(move.detail, /10 minutes/);
 });
 
-test('DM-23 files on their way are waited for, and said', () => {
-  // Large files keep the member from answering.
+test('DM-23 file transfers delay quitting and are shown', () => {
+  // Large files can keep the member from responding.
   for (const waiting of [SAFE, HINTS, null]) {
     const run = beginQuit(0, true, true);
     assert.equal(quitMove(run, waiting, 0, true).kind, 'wait');
@@ -98,7 +98,7 @@ test('DM-23 files on their way are waited for, and said', () => {
   assert.equal(quitMove(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
 });
 
-test('DM-23 once the files are whole, copies get no more time than without files', () => {
+test('DM-23 the short deadline applies once file transfers end', () => {
   const run = afterFiles(beginQuit(0, true, true), 1_000, false);
   assert.deepEqual(quitMove(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
   assert.deepEqual(afterFiles(run, 2_000, false), run, 'counted once');
@@ -113,6 +113,6 @@ test('DM-7 SIGTERM waits for writes silently, not for absent members', () => {
   assert.equal(quitMove(run, { ...SAFE, underWay: 1 }, SILENT_MS).kind, 'wait');
 });
 
-test('DM-6 the quit page is text', () => {
+test('DM-6 the quit page escapes its text', () => {
   assert.doesNotMatch(quitPage({ words: '<b>', detail: '"<img>', nonce: 'AAAAAAAAAAAAAAAA' }), /<b>|<img>/);
 });

@@ -15,7 +15,7 @@ import {
 
 const crash: RestartEvent = { type: 'exited', code: 70 };
 
-/** Plays events at their times; the effects of each, and the last state. */
+/** Replays timed events, and returns the effects of each and the final state. */
 function play(...events: readonly (readonly [number, RestartEvent])[]): {
   state: RestartState;
   effects: readonly RestartEffect[][];
@@ -29,7 +29,7 @@ function play(...events: readonly (readonly [number, RestartEvent])[]): {
   return { state, effects };
 }
 
-test('a crash is waited out, then started again', () => {
+test('a crashed member restarts after a delay', () => {
   const { state, effects } = play(
     [0, { type: 'start' }],
     [1, { type: 'ready' }],
@@ -63,7 +63,7 @@ test('only a crash loop ends in safe mode', () => {
   assert.equal(crashesEvery(CRASH_WINDOW_MS, CRASHES_MAX * 3).phase, 'starting');
 });
 
-test('DM-17 an engine that an uncaught error ended is started again', () => {
+test('DM-17 a member restarts after an uncaught error', () => {
   for (const code of [1, 5]) {
     const { effects } = play(
       [0, { type: 'start' }],
@@ -75,7 +75,7 @@ test('DM-17 an engine that an uncaught error ended is started again', () => {
   }
 });
 
-test('a permanent failure is retried only by a person', () => {
+test('a permanent failure is retried only manually', () => {
   const failure = { exitCode: 5, message: 'locked' };
   const { effects } = play(
     [0, { type: 'start' }],
@@ -86,7 +86,7 @@ test('a permanent failure is retried only by a person', () => {
   assert.deepEqual(effects.slice(2), [[{ type: 'safe-mode', reason: 'locked' }], [{ type: 'spawn' }]]);
 });
 
-test('stop is asked once, then killed at the deadline', () => {
+test('a member is asked to stop once, then killed at the deadline', () => {
   const at = STOP_DEADLINE_MS;
   const { state, effects } = play(
     [0, { type: 'start' }],
@@ -116,7 +116,7 @@ test('nothing starts after a stop', () => {
   assert.deepEqual(effects.slice(3), [[], []]);
 });
 
-test('what the member says is checked', () => {
+test('messages from the member are validated', () => {
   assert.deepEqual(memberMessageOf({ type: 'failed', exitCode: 'x', message: 5 }), {
     type: 'failed',
     exitCode: -1,

@@ -1,4 +1,3 @@
-/** WN-35: what the shell tells of a file that the page gave to be saved. */
 import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -88,7 +87,7 @@ test('WN-35 the page learns once how saving a file ended', () => {
   }
 });
 
-test('WN-35 a file that breaks off midway counts as not written', () => {
+test('WN-35 an interrupted download counts as failed', () => {
   const { item, told } = given();
   item.emit('updated', {}, 'interrupted');
   assert.equal(item.cancelled, 1);
@@ -98,7 +97,7 @@ test('WN-35 a file that breaks off midway counts as not written', () => {
   );
 });
 
-test('FI-22 saving shows how far it is, and stops', () => {
+test('FI-22 a download reports progress and can be cancelled', () => {
   const { item, told, progress, saving } = given();
   item.emit('updated', {}, 'progressing');
   assert.deepEqual(progress, [7]);
@@ -111,7 +110,7 @@ test('FI-22 saving shows how far it is, and stops', () => {
   );
 });
 
-test('FI-22 a file that cannot be read says why', () => {
+test('FI-22 a failed download reports its read error', () => {
   const { item, told } = given('plan.pdf', undefined, null, 'It is on Ben’s laptop.');
   item.emit('updated', {}, 'interrupted');
   assert.deepEqual(told, [
@@ -119,7 +118,7 @@ test('FI-22 a file that cannot be read says why', () => {
   ]);
 });
 
-test('WN-35 the system asks where to save, unless refused before', () => {
+test('WN-35 the save dialog opens unless the download was blocked', () => {
   assert.deepEqual(given().item.options, {
     title: 'Save x.jsonl',
     defaultPath: '/home/ada/x.jsonl',

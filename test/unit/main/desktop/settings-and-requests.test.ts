@@ -9,7 +9,7 @@ import { pageRequestOf } from '../../../../main/desktop/page-request.ts';
 import { SETTINGS_DEFAULT, SettingsFile, settingsOf } from '../../../../main/desktop/settings.ts';
 import { packageFolderOf } from '../../../../main/scripts/licences.ts';
 
-test('DM-11 settings are kept, and broken ones are defaults', () => {
+test('DM-11 settings persist, and invalid ones fall back to defaults', () => {
   for (const text of ['', '{', 'null', '[]', '{"notifications":"yes"}'])
     assert.deepEqual(settingsOf(text), SETTINGS_DEFAULT);
   assert.deepEqual(settingsOf('{"keyNames":false,"closeToTray":7}'), { ...SETTINGS_DEFAULT, keyNames: false });
@@ -24,7 +24,7 @@ test('DM-11 settings are kept, and broken ones are defaults', () => {
   }
 });
 
-test('DM-12 the page may ask only for its own buttons', () => {
+test('DM-12 only known requests from the page are accepted', () => {
   assert.deepEqual(pageRequestOf({ type: 'state' }), { type: 'state' });
   assert.deepEqual(pageRequestOf({ type: 'change', change: { keyNames: false, startAtLogin: undefined } }), {
     type: 'change',
@@ -70,7 +70,7 @@ test('DM-13 only the launcher starts the command line, with all arguments', () =
   }
 });
 
-test('DM-1 every question to the member ends', async () => {
+test('DM-1 every call to the member settles', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   try {
     const sent: { id: number }[] = [];

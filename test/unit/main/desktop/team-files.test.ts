@@ -1,4 +1,3 @@
-/** Files of the team at addresses of the window: read as far as Chromium asks for them. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pageRequestOf } from '../../../../main/desktop/page-request.ts';
@@ -26,7 +25,7 @@ const ask = (files: TeamFiles, range?: string): Response =>
   files.answer({ url: addressOf(), headers: new Headers(range === undefined ? {} : { range }) }) ??
   assert.fail('no file');
 
-test('FI-22 a download gets everything, a film what it asks for', async () => {
+test('FI-22 a download gets the whole file, a video its range', async () => {
   const { files, asked } = shell();
   const whole = ask(files);
   assert.deepEqual(
@@ -51,7 +50,7 @@ test('FI-22 a download gets everything, a film what it asks for', async () => {
   }
 });
 
-test('FI-22 who stops reading costs no more than a few parts', async () => {
+test('FI-22 a cancelled read fetches only a few more parts', async () => {
   const { files, asked } = shell();
   const reader = ask(files).body?.getReader() ?? assert.fail('no body');
   await reader.read();
@@ -59,7 +58,7 @@ test('FI-22 who stops reading costs no more than a few parts', async () => {
   assert.ok(asked.length <= 2, String(asked));
 });
 
-test('FI-22 why a file broke off is known at its address', async () => {
+test('FI-22 a read error is remembered by URL', async () => {
   const { files } = shell(200);
   await assert.rejects(ask(files).arrayBuffer());
   assert.equal(files.troubleAt(addressOf()), 'Part 3 is on Ben’s laptop.');
@@ -67,7 +66,7 @@ test('FI-22 why a file broke off is known at its address', async () => {
   assert.equal(files.troubleAt(addressOf()), '');
 });
 
-test('FI-22 only files of the team have such addresses', () => {
+test('FI-22 only valid file URLs are served', () => {
   assert.deepEqual(teamFileOf(addressOf()), { ...FILE, size: 1_050 });
   assert.equal(teamFileOf(addressOf({ contentType: 'a\nSet-Cookie: b' }))?.contentType, 'application/octet-stream');
   for (const url of [

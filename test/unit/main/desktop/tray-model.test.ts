@@ -14,7 +14,7 @@ import { closingOf } from '../../../../main/status/closing.ts';
 
 const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard', members: 3, alive: 3 };
 
-test('DM-1 the tray shows the gravest state', () => {
+test('DM-1 the tray shows the most severe state', () => {
   assert.equal(trayState(FINE), 'fine');
   assert.equal(trayState({ ...FINE, alive: 1 }), 'alone');
   assert.equal(trayState({ ...FINE, members: 1, alive: 1 }), 'fine', 'a team of one is not alone');
@@ -46,7 +46,7 @@ test('DM-1 the menu opens, counts, pauses and quits', () => {
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });
 
-test('DM-1 the words follow the member', () => {
+test("DM-1 the tray's text follows the member's state", () => {
   assert.equal(stateWords(FINE), 'In step with 2 other devices');
   assert.equal(stateWords({ ...FINE, alive: 2 }), 'In step with 1 other device');
   assert.equal(stateWords({ ...FINE, alive: 1 }), 'No other device is here');
@@ -65,7 +65,7 @@ test('DM-2 a window hides only in a tray, after asking once', () => {
   assert.equal(closeMove({ ...facts, closeToTray: true, quitting: true }), 'close');
 });
 
-test('DM-23 a window that is adding files goes as its app quits, which waits', () => {
+test('DM-23 closing the window during uploads quits gracefully', () => {
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: true };
   assert.equal(closeMove(facts), 'quit');
   assert.equal(closeMove({ ...facts, hasTray: true, closeToTray: false }), 'quit');
@@ -112,7 +112,7 @@ test('DM-1 an invalid status gives no facts', () => {
   assert.match(problemOf(STATUS, 'secret path') ?? '', /cannot start/);
 });
 
-test('DM-6 copies are handed only to their present owners', () => {
+test('DM-6 hints count as deliverable only if their target is online', () => {
   const seen = statusSeen(STATUS);
   assert.ok(seen !== null);
   const member = (memberId: string, liveness: string): object => ({ memberId, liveness, self: false });

@@ -1,4 +1,3 @@
-/** SC-16: a passphrase goes from a person to the member, and nowhere else. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { contentSecurityPolicy } from '../../../../main/api/http/csp.ts';
@@ -15,7 +14,7 @@ function started(): { readonly unlocking: Unlocking; readonly sent: string[]; re
   return { unlocking, sent, asked: () => asked };
 }
 
-test('SC-16 a person is asked until the key opens', () => {
+test('SC-16 the user is prompted until the key unlocks', () => {
   const { unlocking, sent, asked } = started();
   unlocking.onPassphrase('nobody asked');
   unlocking.onLocked(false);
@@ -59,7 +58,7 @@ test('SC-16 the page has no script and explains a lost passphrase', () => {
   assert.match(contentSecurityPolicy(NONCE), /form-action 'none'/);
 });
 
-test('SC-16 what the form sends is read within bounds', () => {
+test('SC-16 the submitted passphrase is bounded', () => {
   const longest = '東'.repeat(1_024);
   const body = new URLSearchParams({ passphrase: longest }).toString();
   assert.ok(body.length <= UNLOCK_BODY_BYTES_MAX);
@@ -69,7 +68,7 @@ test('SC-16 what the form sends is read within bounds', () => {
     assert.equal(passphraseIn(nothing), null);
 });
 
-test('SC-16 the member says that it is locked in one shape', () => {
+test("SC-16 the member's locked message is validated", () => {
   assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong: true }), { type: 'locked', wasWrong: true });
   for (const wasWrong of [undefined, 1, 'true', false])
     assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong }), { type: 'locked', wasWrong: false });

@@ -1,4 +1,3 @@
-/** SC-17, SC-18: what a member says when its key is in a keychain, and what a change of protection needs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CALLS } from '../../../../main/api/calls.ts';
@@ -21,7 +20,7 @@ test('SC-18 a key in the keychain needs the desktop, exit 5', async () => {
   });
 });
 
-test('SC-18 a failing keychain names the way back, exit 5', async () => {
+test('SC-18 a failing keychain explains how to recover, exit 5', async () => {
   const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir \/data --join INVITE$/;
   const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
   await assert.rejects(refusing.keychain(SEALED, false), {

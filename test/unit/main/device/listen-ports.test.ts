@@ -1,4 +1,3 @@
-/** Which port a member takes at a start. */
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { test } from 'node:test';
@@ -7,7 +6,7 @@ import { planListening } from '../../../../main/device/listen-ports.ts';
 const ANY = '/ip4/127.0.0.1/tcp/0';
 const portOf = (address = ''): number => Number(address.split('/')[4]);
 
-test('MB-150 a first port is none of those of outgoing connections', async () => {
+test('MB-150 the first port is outside the ephemeral range', async () => {
   const { listen, lost } = await planListening([ANY, '/ip4/127.0.0.1/tcp/4001'], []);
   assert.ok(portOf(listen[0]) >= 20_000 && portOf(listen[0]) < 32_768, listen.join());
   assert.deepEqual([listen[1], lost], ['/ip4/127.0.0.1/tcp/4001', []]);

@@ -1,4 +1,3 @@
-/** The id of this computer: from the words of three systems, none of which may be trusted to answer. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -16,7 +15,7 @@ const IOREG = `+-o J314sAP  <class IOPlatformExpertDevice, id 0x100000227, regis
 const REG =
   '\r\nHKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Cryptography\r\n    MachineGuid    REG_SZ    0b4f7c1e-93aa-4c0d-b1a5-2f3e4d5c6b7a\r\n\r\n';
 
-test('QP-21 macOS and Windows tell their id differently', () => {
+test('QP-21 the machine id is parsed on macOS and Windows', () => {
   assert.equal(platformUuidIn(IOREG), '5f6a1a2b-3c4d-5e6f-8090-a1b2c3d4e5f6');
   assert.equal(registryGuidIn(REG), '0b4f7c1e-93aa-4c0d-b1a5-2f3e4d5c6b7a');
   const nothing = [

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 
-test('defaults', () => {
+test('options have their defaults', () => {
   const options = parseStartOptions([], {});
   assert.deepEqual(
     [

@@ -1,4 +1,3 @@
-/** MB-35: what a device and who works at it are called, over starts and changes. */
 import assert from 'node:assert/strict';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -32,7 +31,7 @@ test('MB-35 an unnamed device has its host’s name and no file', async () => {
   });
 });
 
-test('MB-35 later names stay, the command line wins at start', async () => {
+test('MB-35 changed names persist, but the command line wins at startup', async () => {
   await inDir(async (_, open) => {
     const names = await open();
     await names.keep({ person: 'Anna Berg' });
@@ -68,7 +67,7 @@ test('MB-35 a file with invalid names does not stop the start', async () => {
   });
 });
 
-test('MB-35 a name that the disk refuses is kept later', async () => {
+test('MB-35 a name that failed to save is saved later', async () => {
   await inDir(async (dir, open) => {
     const names = await open();
     await mkdir(join(dir, 'names.json'));

@@ -1,4 +1,3 @@
-/** SC-15: where `ringleaf start` has a passphrase from. */
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
@@ -22,7 +21,7 @@ test('SC-15 the variable is removed and answers once', async () => {
   assert.equal(takePassphrase({ RINGLEAF_PASSPHRASE: '' }), undefined);
 });
 
-test('SC-15 without a terminal a line says what is missing', async () => {
+test('SC-15 without a terminal the error names the variable', async () => {
   const nothing: Terminal = new FakeTerminal();
   Object.assign(nothing, { isTTY: false });
   await assert.rejects(askAtTerminal(nothing, assert.fail)(false), {
@@ -52,7 +51,7 @@ test('SC-15 a terminal hides typing and is restored', async () => {
   assert.deepEqual(terminal.modes.length % 2, 0);
 });
 
-test('SC-16 the member asks the window, until it stops', async () => {
+test('SC-16 the member waits for a passphrase until it is stopped', async () => {
   const told: unknown[] = [];
   const person = new PersonAtWindow((message) => told.push(message));
   person.receive({ type: 'unlock', passphrase: 'nobody asked' });

@@ -1,10 +1,9 @@
-/** Addresses that a member is to dial. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 import { canBeDialled, peerWarnings } from '../../../../main/device/peer-address.ts';
 
-test('CL-178 an address to dial that has no port keeps no member from starting, and is named', () => {
+test('CL-178 a peer address without a port only causes a warning', () => {
   const peer = '/p2p/12D3KooWKQvw3s1TfE5iMVd2BGZnbuzxBkpQP67TjkHCcxHLpwx6';
   const right = [
     '/ip4/192.168.1.20/tcp/4001',

@@ -1,4 +1,3 @@
-/** A member's memory of events: bounded, joined, calm. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -44,7 +43,7 @@ test('AC-2 similar events close in time are one entry', () => {
   assert.equal(new Set(found.map(({ id }) => id)).size, 3);
 });
 
-test('AC-3 a revision gives new and grown entries, latest first', () => {
+test('AC-3 a page has the entries changed since a revision, newest first', () => {
   const { log, put, entries } = setUp();
   put('one');
   put('two');
@@ -62,7 +61,7 @@ test('AC-3 a revision gives new and grown entries, latest first', () => {
   assert.equal(log.page({ after: 0, limit: 2 }).entries.length, 2);
 });
 
-test('AC-1 many writes do not push out other news', () => {
+test('AC-1 many writes do not evict other events', () => {
   const { goes, put, entries } = setUp();
   goes('down');
   for (let index = 0; index < 5_000; index += 1) put(`k${index}`);
@@ -80,7 +79,7 @@ test('AC-1 many writes do not push out other news', () => {
   );
 });
 
-test('AC-1 what has grown lately is not the oldest', () => {
+test('AC-1 a recently updated entry is not evicted first', () => {
   const { put, entries } = setUp();
   put('kept');
   for (let index = 0; index < 200; index += 1) put(`early ${index}`);
@@ -95,7 +94,7 @@ test('AC-1 what has grown lately is not the oldest', () => {
   assert.equal(entries().length, 300);
 });
 
-test('AC-4 doubt is no news; going and coming back are', () => {
+test('AC-4 going down and returning are logged, suspicion is not', () => {
   const { goes, clock, entries } = setUp();
   goes('alive', 'suspect');
   goes('suspect');
@@ -125,7 +124,7 @@ test('AC-4 doubt is no news; going and coming back are', () => {
   );
 });
 
-test('AC-4 repeated records are no news, joins and leaves are', () => {
+test('AC-4 joins and leaves are logged, repeated records are not', () => {
   const { status, entries } = setUp();
   status('ada', 'up');
   assert.deepEqual(entries(), []);
@@ -137,7 +136,7 @@ test('AC-4 repeated records are no news, joins and leaves are', () => {
   );
 });
 
-test('members known at the start are no news', () => {
+test('members known at startup are not logged', () => {
   const log = new ActivityLog(() => 0);
   log.trace({ kind: 'member', member: 'ada', status: 'up', incarnation: 1 });
   log.begin([{ member: 'ada', status: 'up' }]);
@@ -186,12 +185,12 @@ test('AC-3 another team starts an empty list', () => {
   assert.notEqual(after.since, before.since);
 });
 
-test('listeners are told of many entries at once', async () => {
+test('listeners are notified once for many entries', async () => {
   const { log, put } = setUp();
   let told = 0;
   const stop = log.onNews(() => (told += 1));
   for (let index = 0; index < 100; index += 1) put(`k${index}`);
-  // The log's own timer does not hold the process, so this one does.
+  // The log's timer is unreferenced, so this one keeps the process alive.
   await delay(700);
   assert.equal(told, 1);
   stop();

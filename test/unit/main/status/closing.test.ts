@@ -1,4 +1,3 @@
-/** The one answer to "safe to close this device?". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClosingFacts } from '../../../../main/status/closing.ts';
@@ -18,7 +17,7 @@ const verdictOf = (...facts: Parameters<typeof about>): string =>
   `${about(...facts).verdict} ${about(...facts).isSafe}`;
 const HINTS = [{ name: 'Cleo', count: 2 }];
 
-test('TS-4 the worst that is true is said', () => {
+test('TS-4 the worst applicable verdict wins', () => {
   assert.equal(verdictOf({}), 'safe true');
   assert.equal(verdictOf({ hints: HINTS }), 'covered true');
   assert.equal(verdictOf({ hints: HINTS }, { unconfirmed: 1 }), 'waiting false');
@@ -38,7 +37,7 @@ test('TS-4 a device that was removed waits for nobody', () => {
   );
 });
 
-test('TS-4 who has just joined is no other device with a copy', () => {
+test('TS-4 a joining member does not count as a copy', () => {
   assert.equal(verdictOf({ members: 2, joining: ['Workshop'] }), 'waiting false');
   assert.equal(
     about({ members: 2, joining: ['Workshop'] }).detail,
@@ -47,7 +46,7 @@ test('TS-4 who has just joined is no other device with a copy', () => {
   assert.equal(verdictOf({ members: 3, joining: ['Workshop'] }), 'safe true');
 });
 
-test('TS-4 it is said in words that fit the numbers', () => {
+test('TS-4 the texts match the counts', () => {
   const { detail } = about({ hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.equal(
     detail,

@@ -1,4 +1,3 @@
-/** DR: each finding from the facts that it follows from, and from no others. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { diagnose } from '../../../../main/status/diagnose.ts';
@@ -20,7 +19,7 @@ interface Case {
   readonly id: string;
   readonly severity: Severity;
   readonly layer: Finding['layer'];
-  /** Words that the person needs to see. */
+  /** Text that the finding must contain. */
   readonly says: RegExp;
 }
 
@@ -351,7 +350,7 @@ test('DR-1 each finding has facts, layer, evidence and advice', () => {
   }
 });
 
-test('DR-1 what is well has no finding but that', () => {
+test('DR-1 a healthy member has only the all-well finding', () => {
   assert.deepEqual(
     diagnose(WELL).map(({ id }) => id),
     ['all-well'],
@@ -359,7 +358,7 @@ test('DR-1 what is well has no finding but that', () => {
   for (const { id } of CASES.filter((one) => one.id !== 'all-well')) assert.equal(found(WELL, id), undefined, id);
 });
 
-test('DR-2 the gravest finding gives the verdict', () => {
+test('DR-2 the most severe finding gives the verdict', () => {
   const facts = { ...nobody, disk: { readOnly: null, corruptRecords: 1, refusedRecords: 1, freeBytes: null } };
   const findings = diagnose(facts);
   const gravity = findings.map(({ severity }) => ['problem', 'warning', 'ok', 'note'].indexOf(severity));
@@ -382,21 +381,21 @@ test('DR-2 an absent member is no problem, a refusing one is', () => {
   );
 });
 
-test('DR-1 facts from the start are no sign of life', () => {
+test('DR-1 a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
   assert.match(seen(600_050) ?? '', /^BEN: not heard since the start; is not listening/);
   assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
   assert.match(seen(null) ?? '', /^BEN: not heard of yet; /);
 });
 
-test('DR-2 it is never well while others are still looked for', () => {
+test('DR-2 all-well is not reported during discovery', () => {
   assert.deepEqual(
     diagnose(apart(ALL, undefined, {}, { sinceMs: 100, dials: [] })).map(({ id }) => id),
     ['looking'],
   );
 });
 
-test('DR-1 a wrong clock is told apart, after a minute', () => {
+test('DR-1 a clock over a minute off is attributed correctly', () => {
   const offs = (...all: (number | null)[]) =>
     changed({
       members: [
@@ -419,7 +418,7 @@ test('DR-1 a wrong clock is told apart, after a minute', () => {
   assert.equal(idOf(90_000, null), 'clock-off');
 });
 
-test('DR-1 words cover lists, spans and every dial outcome', () => {
+test('DR-1 lists, durations and dial outcomes are formatted', () => {
   assert.deepEqual(
     [[], ['a'], ['a', 'b'], ['a', 'b', 'c', 'd', 'e', 'f']].map((names) => english(nameList(names))),
     ['', 'a', 'a and b', 'a, b, c, d and 2 more'],

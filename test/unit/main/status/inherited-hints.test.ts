@@ -1,4 +1,3 @@
-/** Hints of before the start, where it is not known yet how many there are. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { closingOf } from '../../../../main/status/closing.ts';
@@ -30,7 +29,7 @@ test('TS-4, HH-23 unknown hints make closing unsafe', () => {
   assert.deepEqual([inherited(), verdict()], [0, 'safe']);
 });
 
-test('TS-4 later hints are none of before the start', () => {
+test('TS-4 hints queued after startup are not inherited', () => {
   let counts: StoreCounts = { ...NONE, hints: new Map([['ben', 2]]) };
   const inherited = inheritedHints({ counts: () => counts });
   counts = {

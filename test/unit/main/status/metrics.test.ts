@@ -1,4 +1,3 @@
-/** What the metrics say of the process, though it is measured only once somebody asks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createMetrics } from '../../../../main/status/metrics.ts';
@@ -28,6 +27,6 @@ test('the first metrics count processor time from the start', async () => {
         .at(-1),
     );
   assert.ok(value('process_cpu_seconds_total') >= (used.user + used.system) / 1_000_000);
-  // Seconds: an empty measurement has centuries.
+  // In seconds. An empty histogram would report centuries.
   assert.ok(value('nodejs_eventloop_lag_min_seconds') < 3_600);
 });

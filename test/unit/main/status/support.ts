@@ -1,4 +1,4 @@
-/** A team of three in which nothing is wrong, to change one thing of at a time. */
+/** Facts for a healthy team of three, and helpers that vary them. */
 import type { DialFact, DoctorFacts, MemberFact, NetworkFacts } from '../../../../main/contract/doctor-facts.ts';
 
 export const memberFact = (memberId: string, over: Partial<MemberFact> = {}): MemberFact => ({
@@ -64,7 +64,7 @@ export function changed(over: Partial<DoctorFacts> = {}, network: Partial<Networ
 
 const GONE = { liveness: 'down', lastHeardMs: 300_000, roundTripMs: null } as const;
 
-/** The same team with some of the others away; dials to them ended so. */
+/** The same team with some members offline and their dials ending in `outcome`. */
 export function apart(
   away: readonly string[],
   outcome?: DialFact['outcome'],

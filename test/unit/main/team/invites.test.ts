@@ -28,7 +28,7 @@ function fixture() {
 }
 const knows = (): boolean => true;
 
-test('lets in one device, which may ask again; nobody else', async () => {
+test('an invite admits one device, which may retry', async () => {
   const { invites } = fixture();
   const { inviteId } = await invites.issue(1_000);
   assert.equal(await invites.redeem(inviteId, () => false, 'eve'), false);
@@ -46,7 +46,7 @@ test('MB-161 an invite for one device lets in nobody else', async () => {
   assert.equal(await invites.redeem(inviteId, knows, 'ada'), true);
 });
 
-test('two devices at the same moment: one gets in', async () => {
+test('only one of two simultaneous devices is admitted', async () => {
   const { invites } = fixture();
   const { inviteId } = await invites.issue(1_000);
   const both = await Promise.all([invites.redeem(inviteId, knows, 'ada'), invites.redeem(inviteId, knows, 'ben')]);
@@ -62,7 +62,7 @@ test('SC-3 an expired invite lets nobody in and is swept', async () => {
   assert.deepEqual([...rows.keys()].includes(`invite/${inviteId}`), false);
 });
 
-test('when the mark cannot be kept, nobody gets in', async () => {
+test('nobody is admitted if marking the invite fails', async () => {
   const { invites, breakDisk } = fixture();
   const { inviteId } = await invites.issue(1_000);
   breakDisk(true);
@@ -104,7 +104,7 @@ test('SC-7 a withdrawn invite lets nobody in, also after a restart', async () =>
   await assert.rejects(invites.withdraw(inviteId), { code: 'NOT_FOUND' });
 });
 
-test('SC-7 a withdrawal and a use at once: one counts', async () => {
+test('SC-7 only one of a concurrent withdrawal and use succeeds', async () => {
   for (const withdrawFirst of [true, false]) {
     const { invites } = fixture();
     const { inviteId } = await invites.issue(1_000);

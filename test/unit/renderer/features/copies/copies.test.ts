@@ -1,4 +1,3 @@
-/** Where the copies of a key are, as far as anybody knows. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -77,7 +76,7 @@ test('TS-7 a copy is held, older, missing or unknown', () => {
   assert.deepEqual(rowsOf(placed([holds('ada', 'x:2')]), { dots: [] })[0]?.state, 'older');
 });
 
-test('TS-7 who is away is told what becomes of its copy', () => {
+test("TS-7 an offline device's row says how it gets its copy", () => {
   const words = (rows: ReturnType<typeof rowsOf>): Record<string, string> =>
     Object.fromEntries(rows.map((row) => [row.member, stateWords(row, (id) => (id === 'ada' ? 'this device' : id))]));
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
@@ -91,7 +90,7 @@ test('TS-7 who is away is told what becomes of its copy', () => {
   assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Did not answer: not known/);
 });
 
-test('TS-7 the sum counts copies on disk, and zones', () => {
+test('TS-7 the summary counts copies on disk and zones', () => {
   const sum = (...given: Parameters<typeof rowsOf>): string => summaryWords(copySummary(rowsOf(...given)));
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])),
@@ -109,7 +108,7 @@ test('TS-7 the sum counts copies on disk, and zones', () => {
   assert.equal(summaryWords({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
 });
 
-test('TS-7 copies are asked for after changes, old answers stay', async () => {
+test('TS-7 copies are refetched after changes, and failures keep old results', async () => {
   const handlers = new Set<(event: ApiEvent) => void>();
   const world = { asked: 0, error: null as Error | null };
   const lookup = new CopiesLookup(

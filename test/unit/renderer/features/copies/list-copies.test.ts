@@ -1,4 +1,3 @@
-/** How many copies the keys of a list have, asked only for what stays in sight. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
@@ -8,7 +7,7 @@ const { ListCopies } = await import('../../../../../renderer/features/copies/lis
 
 const row = (key: string) => ({ key });
 
-/** A member that answers as told; time that goes by hand. */
+/** Sets up a scripted member and mock timers. */
 function list(t: TestContext, held: () => number = () => 3) {
   t.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   const asked: (readonly string[])[] = [];
@@ -35,7 +34,7 @@ function list(t: TestContext, held: () => number = () => 3) {
   };
   const tick = async (ms: number): Promise<void> => {
     t.mock.timers.tick(ms);
-    // Rows that came to rest are gathered for a moment.
+    // Wait for the batching delay.
     t.mock.timers.tick(20);
     await settle();
   };
@@ -46,7 +45,7 @@ function list(t: TestContext, held: () => number = () => 3) {
   return { copies, asked, handlers, waiting, world, tick, tell };
 }
 
-test('TS-11 only rows that rest in sight are asked for', async (t) => {
+test('TS-11 only rows that stay visible are queried', async (t) => {
   const { copies, asked, tick } = list(t);
   const stop = copies.watch(row('passed'));
   copies.watch(row('rests'));
@@ -60,7 +59,7 @@ test('TS-11 only rows that rest in sight are asked for', async (t) => {
   assert.equal(asked.length, 1, 'what is known is not asked again');
 });
 
-test('TS-11 missing copies are asked for again', async (t) => {
+test('TS-11 under-replicated keys are polled', async (t) => {
   let held = 2;
   const { copies, asked, tick, world } = list(t, () => held);
   copies.watch(row('k'));
@@ -77,7 +76,7 @@ test('TS-11 missing copies are asked for again', async (t) => {
   assert.equal(asked.length, 2, 'it is whole');
 });
 
-test('TS-11 events renew visible rows, failures are unknown', async (t) => {
+test('TS-11 events refresh visible rows, and failures clear the count', async (t) => {
   const { copies, asked, handlers, tick, tell, world } = list(t);
   const stop = copies.watch(row('gone'));
   copies.watch(row('k'));
@@ -93,7 +92,7 @@ test('TS-11 events renew visible rows, failures are unknown', async (t) => {
   assert.equal(handlers.size, 0);
 });
 
-test('TS-11 all rows in sight are one question', async (t) => {
+test('TS-11 all visible rows share one request', async (t) => {
   const { copies, asked, waiting, world, tick } = list(t);
   world.holds = true;
   const stops = Array.from({ length: 100 }, (_, index) => copies.watch(row(`k${index}`)));

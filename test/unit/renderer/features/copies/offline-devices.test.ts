@@ -1,4 +1,3 @@
-/** Who may have newer changes to the open folder. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +16,7 @@ function setUp() {
       return Promise.resolve(world.answer);
     },
   });
-  /** Those named are away, the others here. */
+  /** The named members are offline and the others online. */
   const look = async (names: string, atMs: number): Promise<readonly string[]> => {
     const members = ['me', 'ann', 'ben', 'cleo'].map((memberId) => ({
       memberId,
@@ -32,7 +31,7 @@ function setUp() {
   return { world, away, look };
 }
 
-test('WN-155 who is away for long is named, and no longer once back', async () => {
+test('WN-155 a device is named while it stays offline', async () => {
   const { world, away, look } = setUp();
   away.open('notes');
   world.answer = { keys: [], maybeStale: true, away: ['ben', 'cleo'] };
@@ -65,7 +64,7 @@ test('WN-155 each folder has its own answer', async () => {
   assert.deepEqual([away.mayHaveNewer, world.asked], [[], ['notes', 'stock']]);
 });
 
-test('WN-155 a removed device is not missed', async () => {
+test('WN-155 a removed device is not listed as offline', async () => {
   const { world, away } = setUp();
   world.answer = { keys: [], maybeStale: true };
   away.open('notes');

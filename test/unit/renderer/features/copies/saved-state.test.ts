@@ -1,4 +1,3 @@
-/** What the badge beside a name says of its copies. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { savedState } from '../../../../../renderer/features/copies/saved-state.ts';

@@ -1,4 +1,3 @@
-/** Activity as lines to read, and the state that keeps them up to date. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -67,7 +66,7 @@ test('successive writes of one person are one line', () => {
   );
 });
 
-test('AC-5 automatic merges are one line, and nobody’s work', () => {
+test('AC-5 automatic merges share one line without an author', () => {
   const fact = (kind: 'put' | 'resolved' | 'conflict', key: string, by: string) => ({
     kind,
     bucket: 'b',
@@ -100,11 +99,11 @@ test('several saves of one record are one line', () => {
   assert.deepEqual([line?.words, line?.detail], ['ada on ADA wrote b/a', '4 saves.']);
 });
 
-test('a write that arrives late is said to arrive', () => {
+test('a delayed write is shown as having arrived', () => {
   assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['b/a arrived from ada on ADA']);
 });
 
-test('every kind has words, and none is silent about who', () => {
+test('every kind of entry has a text that names its member', () => {
   const member = 'ben';
   const facts: readonly (readonly [ActivityFact, RegExp])[] = [
     [
@@ -149,7 +148,7 @@ test('a conflict opens the merge view, a write the editor', () => {
   );
 });
 
-test('topics and words filter', () => {
+test('lines are filtered by topic and search terms', () => {
   const entries = [put('apple', 'ada'), entry({ kind: 'away', member: 'ben' }), put('pear', 'ada', 20)];
   assert.deepEqual(
     linesOf(entries, NAMES, new Set(['members'])).map(({ kind }) => kind),
@@ -162,7 +161,7 @@ test('topics and words filter', () => {
   assert.deepEqual(linesOf(entries, NAMES, new Set(['members']), 'apple'), []);
 });
 
-test('lines stand under their day', () => {
+test('lines are grouped by day', () => {
   const lines = linesOf([put('a', 'ada'), put('b', 'me', 24 * 60), put('c', 'ada', 3 * 24 * 60)], NAMES, ALL);
   assert.deepEqual(
     daysOf(lines, NOON).map(({ day }) => day),
@@ -170,7 +169,7 @@ test('lines stand under their day', () => {
   );
 });
 
-test('news replace their predecessors, and the oldest go', () => {
+test('updated entries replace old ones, and the oldest are dropped', () => {
   const [old, older] = [put('a', 'ada'), put('b', 'ada')];
   const grown = { ...old, revision: 99, count: 2 };
   const joined = joinEntries([older, old], [grown], 10);
@@ -224,7 +223,7 @@ function setUp() {
   return { screen, world, tell, handlers };
 }
 
-test('it asks for new entries and keeps the rest', async () => {
+test('a refresh fetches only new entries and keeps the rest', async () => {
   const { screen, world, tell, handlers } = setUp();
   await settle();
   assert.equal(screen.entries?.length, 1);
@@ -250,7 +249,7 @@ test('AC-3 a restarted member begins a new list', async () => {
   );
 });
 
-test('a failed answer leaves the known entries', async () => {
+test('a failed refresh keeps the known entries', async () => {
   const { screen, world, tell } = setUp();
   world.error = new Error('not now');
   await settle();

@@ -1,4 +1,3 @@
-/** DR: the doctor in the window: what it says, when it speaks up, and an address tried by hand. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -67,7 +66,7 @@ test('DR-9 a clock over a minute off is named', () => {
   assert.equal(layerWords('mdns'), 'Discovery (mDNS)');
 });
 
-test('DR-10 lasting isolation is said, if anybody could be reached', () => {
+test('DR-10 lasting isolation is shown if the team has other members', () => {
   const shownAt = (over: Over, afterMs: number): boolean => {
     const lone = new Lone();
     lone.look(statusOf(over), 1_000);
@@ -87,7 +86,7 @@ test('DR-10 lasting isolation is said, if anybody could be reached', () => {
   assert.equal(shownAt({ standing: 'joining' }, LONE_AFTER_MS), true);
 });
 
-test('DR-10 put away it stays so until somebody was reached', () => {
+test('DR-10 a dismissed banner stays hidden until the next outage', () => {
   const lone = new Lone();
   const look = (alive: number, nowMs: number): boolean => {
     lone.look(statusOf({ alive }), nowMs);

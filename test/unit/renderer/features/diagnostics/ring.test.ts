@@ -1,4 +1,3 @@
-/** The ring as geometry, as counts, and as a state that follows the member. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -61,7 +60,7 @@ test('WN-1 a large ring stays a small drawing', () => {
   assert.ok(length < 400_000, `${length} characters`);
 });
 
-test('one member stands in the middle, more stand round it', () => {
+test('a single member is centred, and several form a circle', () => {
   assert.deepEqual(seatAt(0, 1), { x: CENTRE, y: CENTRE });
   assert.equal(new Set([0, 1, 2].map((index) => JSON.stringify(seatAt(index, 3)))).size, 3);
 });
@@ -74,7 +73,7 @@ test('shares count first copies and all copies', () => {
   ]);
 });
 
-test('members keep their order everywhere, former ones have no seat', () => {
+test('members have a stable order, and former members are omitted', () => {
   const members = [
     member('c'),
     member('x', { status: 'removed' }),
@@ -101,7 +100,7 @@ test('WN-2 coverage says how many partitions lack how many copies', () => {
   );
 });
 
-test('a key’s keepers are primaries in order, then stand-ins', () => {
+test('a key’s replicas are its primaries in order, then fallbacks', () => {
   const placement: Placement = {
     partition: 1,
     position: '0'.repeat(32),
@@ -129,7 +128,7 @@ test('a key’s keepers are primaries in order, then stand-ins', () => {
   );
 });
 
-test('WN-4 many calls for one question repeat it once', async () => {
+test('WN-4 many overlapping refreshes cause only one repeat', async () => {
   let asked = 0;
   const ask = oneAtATime(async () => {
     asked += 1;
@@ -206,7 +205,7 @@ test('the last key that is looked up wins', async () => {
   assert.deepEqual([handlers.size, reconnects.size], [0, 0]);
 });
 
-test('the probe goes round the ring over its end', async () => {
+test('the selected partition wraps around the ring', async () => {
   const { screen } = setUp();
   screen.probe(1);
   assert.equal(screen.probed, null);

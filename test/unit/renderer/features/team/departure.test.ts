@@ -1,4 +1,3 @@
-/** Leaving a team from the window. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +9,11 @@ const { CallError } = await import('../../../../../renderer/client/client.ts');
 const SELF = { memberId: 'me', self: true, status: 'up' } as MemberInfo;
 const LEAVING: LeaveResult = { status: 'leaving', setAside: null, waitingFor: [] };
 
-/** @param known The members as the window knows them. @param staying Others that are there. @returns for each call, whether it left by force. */
+/**
+ * @param known The window's member list.
+ * @param staying The other members that really exist.
+ * @returns whether each `leave` call was forced.
+ */
 async function leave(known: readonly MemberInfo[], staying: number): Promise<readonly boolean[]> {
   const calls: boolean[] = [];
   const departure = new Departure(
@@ -35,7 +38,7 @@ async function leave(known: readonly MemberInfo[], staying: number): Promise<rea
   return calls;
 }
 
-test('MB-17 a window leaves by force only where its member says that nobody stays', async () => {
+test('MB-17 leaving is forced only if the member confirms it is alone', async () => {
   assert.deepEqual(await leave([SELF], 0), [false, true]);
   assert.deepEqual(await leave([SELF], 1), [false], 'somebody has joined a moment ago');
   assert.deepEqual(await leave([], 1), [false], 'the members are not known yet');

@@ -1,4 +1,3 @@
-/** The content of an invitation while it is typed, and the list of invitations. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { beforeEach, mock, test } from 'node:test';
@@ -13,7 +12,7 @@ const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 beforeEach(() => mock.timers.reset());
 
-test('WN-22 the last invitation counts, however answers arrive', async () => {
+test('WN-22 the latest invitation wins, in any order of responses', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   const waiting: { readonly invite: string; readonly answer: (facts: InviteFacts) => void }[] = [];
   const reading = new InviteReading({
@@ -39,7 +38,7 @@ test('WN-22 the last invitation counts, however answers arrive', async () => {
   assert.deepEqual([reading.facts, reading.error, waiting.length], [null, null, 2]);
 });
 
-test('WN-22 what is no invitation is said in words', async () => {
+test('WN-22 invalid input shows an error message', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   const reading = new InviteReading({
     readInvite: ({ invite }) =>
@@ -64,7 +63,7 @@ const infoOf = (inviteId: string, by?: string): InviteInfo => ({
 });
 type Client = ConstructorParameters<typeof Invitations>[0]['client'];
 
-test('WN-23 who came by an invitation is that of this invitation', async () => {
+test('WN-23 an invitation shows only the member that used it', async () => {
   let all: readonly InviteInfo[] = [];
   let made = 0;
   const client = {

@@ -1,4 +1,3 @@
-/** Updates are told, never installed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seenWords } from '../../../../../renderer/ui/time.ts';
