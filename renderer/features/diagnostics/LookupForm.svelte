@@ -71,10 +71,14 @@
   form {
     position: relative;
     display: flex;
+    flex-wrap: wrap;
     gap: var(--space-2);
+    min-width: 0;
+    max-width: 100%;
   }
   .field {
     width: 17rem;
+    max-width: 100%;
   }
   p {
     position: absolute;

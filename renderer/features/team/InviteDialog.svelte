@@ -135,4 +135,13 @@
   .error {
     color: var(--danger);
   }
+  @media (max-width: 37.4375rem) {
+    .picture {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .code {
+      justify-self: center;
+      width: min(14rem, 100%);
+    }
+  }
 </style>

@@ -124,4 +124,10 @@
       grid-column: 2;
     }
   }
+  @media (max-width: 37.4375rem) {
+    .rest,
+    .words {
+      grid-column: 2 / -1;
+    }
+  }
 </style>
