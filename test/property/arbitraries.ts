@@ -1,4 +1,4 @@
-/** Arbitrary values of the core's nouns, for every property test. */
+/** fast-check arbitraries for the engine's core types, shared by the property tests. */
 import fc from 'fast-check';
 import { EPOCH_MAX, HEARTBEAT_MAX, INCARNATION_MAX, SETTINGS_VERSION_MAX } from '../../p2p/bounds.ts';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
@@ -16,7 +16,7 @@ import { messages } from '../../p2p/wire/message.ts';
 
 const plain = { noNullPrototype: true };
 
-/** Well-formed text of all planes, at most `length` code points. */
+/** Well-formed text from all Unicode planes, at most `length` code points long. */
 export const text = (length = 12): fc.Arbitrary<string> =>
   fc.string({ unit: 'binary', maxLength: length }).filter((value) => value.isWellFormed());
 export const bytes = (length = 24): fc.Arbitrary<Uint8Array> => fc.uint8Array({ maxLength: length });
@@ -27,7 +27,7 @@ const heartbeat = fc.integer({ min: 0, max: HEARTBEAT_MAX });
 const stamp = fc.integer({ min: 0, max: STAMP_MAX });
 const epoch = fc.integer({ min: 0, max: EPOCH_MAX });
 
-/** Few actors and small counters, so that dots of different values meet. */
+/** Few actors and small counters, so that the dots of different values collide. */
 export const ACTORS = ['a', 'b', 'AAECAwQFBgc', 'not8bytes-_', 'é', '😀'];
 const actor = fc.constantFrom(...ACTORS);
 export const dot: fc.Arbitrary<Dot> = fc.record({ actor, counter: fc.integer({ min: 1, max: 8 }) }, plain);
@@ -172,7 +172,7 @@ const beat = {
   news: list(fc.record({ member, heartbeat, boot: text(8), isLost: fc.boolean() }, plain)),
 };
 
-/** The compiler demands a row for each kind: a message without a round trip does not build. */
+/** The type requires an entry for each kind, so a new message does not compile until it has a round-trip test. */
 const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'kind'>> } = {
   read: fc.record({ id, bucket, key, digest: fc.boolean(), asPrimary: fc.boolean() }, plain),
   'read-reply': fc.record(
@@ -324,7 +324,7 @@ export function message(kind: MessageKind): fc.Arbitrary<Message> {
   return (fields[kind] as fc.Arbitrary<object>).map((value) => ({ ...value, kind }) as Message);
 }
 
-/** Valid bytes with a few bytes changed, cut off or added: close to the truth, so decoders go deep. */
+/** Valid bytes with a few changed, removed or added. Nearly valid input reaches deep into a decoder. */
 export function mutated(valid: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> {
   const change = fc.tuple(fc.constantFrom('set', 'cut', 'insert', 'grow'), fc.nat(), fc.nat(255));
   return fc.tuple(valid, fc.array(change, { minLength: 1, maxLength: 4 })).map(([start, changes]) => {

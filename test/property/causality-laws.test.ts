@@ -1,4 +1,4 @@
-/** CV: contexts against plain sets, objects against a model that keeps whole histories. */
+/** CV: checks contexts against plain sets, and objects against a model that keeps full histories. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -35,7 +35,7 @@ function same(a: KeyObject, b: KeyObject): void {
   assert.deepEqual(encodeObject(a), encodeObject(b));
 }
 
-test('CV-2 what two of several have seen is what each two have in common', () => {
+test('CV-2 seenTwice is the union of all pairwise intersections', () => {
   fc.assert(
     fc.property(fc.array(context, { maxLength: 5 }), (contexts) => {
       const shared = contexts.flatMap((a, at) => contexts.slice(at + 1).map((b) => difference(a, difference(a, b))));
@@ -44,7 +44,7 @@ test('CV-2 what two of several have seen is what each two have in common', () =>
   );
 });
 
-test('CV-2 a union is that of sets, in one form', () => {
+test('CV-2 context union is set union, in canonical form', () => {
   fc.assert(
     fc.property(context, context, context, (a, b, c) => {
       assert.deepEqual(setOf(union(a, b)), new Set([...setOf(a), ...setOf(b)]));
@@ -56,7 +56,7 @@ test('CV-2 a union is that of sets, in one form', () => {
   );
 });
 
-test('CV-2 differences and single writes are those of sets', () => {
+test('CV-2 context differences and single writes match set operations', () => {
   const encoded = (seen: CausalContext): Uint8Array => encodeObject({ context: seen, siblings: [] });
   fc.assert(
     fc.property(context, context, dot, (a, b, one) => {
@@ -138,7 +138,7 @@ test('CV-6 a dropped write was replaced by one that saw it', () => {
   );
 });
 
-test('CV-3 an answer covers its context and write, nothing else', () => {
+test('CV-3 a reply covers its context and its write, and no other sibling', () => {
   fc.assert(
     fc.property(actions, (script) => {
       for (const { dot: made, before, handedIn, answered } of run(script).writes) {
@@ -151,7 +151,7 @@ test('CV-3 an answer covers its context and write, nothing else', () => {
   );
 });
 
-test('CV-3 everything else that an answer covers was replaced', () => {
+test('CV-3 every other dot that a reply covers was replaced', () => {
   fc.assert(
     fc.property(actions, (script) => {
       const { writes } = run(script);

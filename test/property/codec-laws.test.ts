@@ -1,4 +1,4 @@
-/** WR: everything that travels or is stored comes back as it was; anything else is MalformedError. */
+/** WR: every wire and storage format round-trips, and any other input throws MalformedError. */
 import assert from 'node:assert/strict';
 import { createHash, createHmac } from 'node:crypto';
 import { test } from 'node:test';
@@ -55,7 +55,7 @@ const codecs: readonly Codec[] = [
   })),
 ];
 
-/** The value of the bytes, or that they have none; any other end is a failure of the decoder. */
+/** Returns the decoded value, or `undefined` on MalformedError. Any other error fails the test. */
 function decodes(codec: Codec, bytes: Uint8Array): { readonly value: unknown } | undefined {
   try {
     return { value: codec.decode(bytes) };
@@ -91,7 +91,7 @@ for (const codec of codecs) {
     );
   });
 
-  test(`WR-2 ${codec.name}: every cut is refused`, () => {
+  test(`WR-2 ${codec.name}: truncated input is refused`, () => {
     fc.assert(
       fc.property(encoded, fc.nat(), (bytes, where) => {
         assert.equal(decodes(codec, bytes.subarray(0, where % Math.max(1, bytes.length))), undefined);
@@ -101,10 +101,10 @@ for (const codec of codecs) {
   });
 }
 
-/** Fields that no door and no peer gives: words of the code, and bytes that are counted where they are made. */
+/** Fields that never come from user or peer input: constants, and bytes whose length is checked at creation. */
 const FIXED = new Set(['kind', 'said', 'nonce']);
 
-/** Makes one part of a value too large, whichever it meets. */
+/** Pushes randomly chosen parts of a value beyond their limits. */
 function overgrown(value: unknown, dice: () => number): unknown {
   if (typeof value === 'number') return dice() < 2 ? [2 ** 52, -1, 0.5, Number.NaN, 1e9, 65_537][dice()] : value;
   if (typeof value === 'string')
@@ -125,7 +125,7 @@ function overgrown(value: unknown, dice: () => number): unknown {
 }
 
 for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credentials'].includes(name))) {
-  test(`WR-10 ${codec.name}: what the encoder takes, the decoder takes`, () => {
+  test(`WR-10 ${codec.name}: the decoder accepts whatever the encoder does`, () => {
     fc.assert(
       fc.property(codec.value, fc.infiniteStream(fc.nat(5)), (value, rolls) => {
         const grown = overgrown(value, () => rolls.next().value ?? 0);
@@ -143,7 +143,7 @@ for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credenti
   });
 }
 
-test('WR-3 a claimed length takes no memory', () => {
+test('WR-3 a huge claimed length allocates no memory', () => {
   const claim = (length: number): Uint8Array => new ByteWriter().u8(1).varint(length).finish();
   const before = process.memoryUsage();
   for (let round = 0; round < 1_000; round += 1) {
@@ -232,7 +232,7 @@ test('WR-7 base64url is Node’s, in its canonical form only', () => {
   );
 });
 
-test('WR-1 text is length and UTF-8, whichever way it is written', () => {
+test('WR-1 text is always encoded as a length and UTF-8', () => {
   const texts = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 600 }),
     fc.string({ unit: 'binary-ascii', maxLength: 600 }),
@@ -247,7 +247,7 @@ test('WR-1 text is length and UTF-8, whichever way it is written', () => {
   );
 });
 
-test('WR-1 short copies share buffers, and nothing else', () => {
+test('WR-1 short copies share buffers but never content', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 12 }), (all) => {
       const copies = all.map(sharedCopy);
@@ -258,7 +258,7 @@ test('WR-1 short copies share buffers, and nothing else', () => {
   );
 });
 
-test('WR-1 short hashes and seals are SHA-256, one after another', () => {
+test('WR-1 short hashes and seals match SHA-256 and HMAC across calls', () => {
   const nonce = new Uint8Array(32).fill(5);
   const seal = sealOf({ nonce });
   const key = createHmac('sha256', nonce).update('ringleaf context').digest();

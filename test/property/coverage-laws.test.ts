@@ -1,7 +1,4 @@
-/**
- * Lists over the whole team against an oracle: what every key is, on whatever disks it lies, however
- * the copies differ, whoever is silent, and however small the pages are.
- */
+/** Checks team-wide lists against an oracle, for any placement, stale copies, silent members and page size. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -16,7 +13,7 @@ const BUCKET = 'notes';
 const PAGES_MAX = 400;
 const NEEDED = 2;
 
-/** Keys of few letters, so that prefixes are shared, and of planes whose order UTF-16 gets wrong. */
+/** A small alphabet, so that keys share prefixes, including characters that UTF-16 orders differently from UTF-8. */
 const key = fc
   .array(fc.constantFrom('a', 'b', 'ab', '\u{e000}', '😀', 'z'), { minLength: 1, maxLength: 4 })
   .map((parts) => parts.join(''));
@@ -26,13 +23,13 @@ const query = fc.record({
   withDeleted: fc.boolean(),
 });
 
-/** One key: what it is now, and which of its copies lag behind. */
+/** One key: its current state, and which of its copies is stale. */
 const fate = fc.record({
   key,
   live: fc.constantFrom(0, 1, 1, 2),
-  /** The value before; `undefined` = it was not there. */
+  /** The previous number of live siblings; `undefined` if the key did not exist. */
   was: fc.option(fc.constantFrom(0, 1, 2), { nil: undefined }),
-  /** Owners (by place on the list) that still have what it was: never so many that a read would miss the rest. */
+  /** The index of the owner that still has the previous state. At most one, so a quorum read sees the current state. */
   stale: fc.constantFrom<number | undefined>(undefined, 0, 1, 2),
 });
 const fates = fc.uniqueArray(fate, { selector: (one) => one.key, minLength: 1, maxLength: 40 });
@@ -139,7 +136,7 @@ test('CQ-5 `partial` names exactly the partitions that nobody answered for', () 
       (members, all, limit, away, isKnown) => {
         const team = new CoverageTeam({ members, partitions: PARTITIONS });
         const truths = fill(team, all);
-        // The first member asks, so it is there.
+        // The first member sends the query, so it is never offline.
         const gone = new Set(away.map((index) => `m${(index % (members - 1)) + 2}`));
         for (const name of gone)
           if (isKnown) team.takeAway(name);

@@ -1,4 +1,4 @@
-/** DR: no facts, however odd, crash the doctor or make it call well what is not. */
+/** DR: no input, however odd, crashes the doctor or makes it report an unhealthy device as healthy. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -130,7 +130,7 @@ function assertSound(findings: readonly Finding[]): void {
 
 const readable = (some: DoctorFacts): boolean => !/undefined|NaN|\[object/.test(JSON.stringify(some));
 
-test('DR-3 no facts crash it, and each finding is said once', () => {
+test('DR-3 no input crashes the doctor, and each finding appears once', () => {
   fc.assert(
     fc.property(facts.filter(readable), (some) => {
       const findings = diagnose(some);
@@ -175,7 +175,7 @@ const folderFacts: fc.Arbitrary<FolderFacts> = fc.record(
   plain,
 );
 
-test('DR-3 without a member it always says why', () => {
+test('DR-3 if the member is not running, the doctor always gives a reason', () => {
   fc.assert(
     fc.property(folderFacts, (some) => {
       const findings = folderFindings(some);

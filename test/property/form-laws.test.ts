@@ -1,4 +1,4 @@
-/** The laws of forms, over random JSON in random spelling. */
+/** Properties of forms, over random JSON with random formatting. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -30,7 +30,7 @@ import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.
 import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
 import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
 
-/** Spellings that a reader and writer of JSON would not keep. */
+/** Spellings that a round trip through JSON.parse and JSON.stringify would change. */
 const number = fc.constantFrom('0', '-0', '1.0', '12345678901234567890', '1e3', '0.10', '-7');
 const string = fc.string({
   unit: fc.constantFrom('a', 'é', '"', '\\', '\n', '\u2028', '😀', ' ', '\ud800'),
@@ -40,7 +40,9 @@ const quoted = fc.oneof(
   string.map((text) => JSON.stringify(text)),
   fc.constantFrom('"\\u00e9"', '"\\/"', '"\\u0041b"'),
 );
-/** Node 24's own JSON.parse can take an escaped name for another that it has met: no oracle there. */
+/**
+ * Node 24's JSON.parse can confuse an escaped property name with one seen earlier, so it is no oracle for such names.
+ */
 const ESCAPED_NAME = /\\[^"]*"\s*:/;
 const named = quoted.filter((written) => !written.includes('\\'));
 const blank = fc.constantFrom('', ' ', '\n  ', '\r\n\t');
@@ -126,7 +128,7 @@ const itemsOf = (source: string): readonly ChecklistItem[] => readChecklist(root
 const fieldsOf = (source: string): readonly RecordField[] => readRecord(source, rootOf(source)) ?? assert.fail(source);
 const idOf = (n: number): string => `new-${n}`;
 
-/** Every value inside with its spelling, by its path; items by their id. */
+/** Maps the path of each leaf value to its source text. List items are addressed by id. */
 function spellings(source: string): Map<string, string> {
   const found = new Map<string, string>();
   walk(rootOf(source), '$');
@@ -144,7 +146,7 @@ function spellings(source: string): Map<string, string> {
   }
 }
 
-/** All that stands in both is spelled alike, and what came or went is under the given path. */
+/** Asserts that values were added, removed or respelled only at allowed paths. */
 function onlyChanged(before: string, after: string, allowed: (path: string) => boolean): void {
   const [was, is] = [spellings(before), spellings(after)];
   for (const path of new Set([...was.keys(), ...is.keys()])) {
@@ -180,7 +182,7 @@ test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () =
   function valueOf(node: SourceNode): unknown {
     switch (node.kind) {
       case 'object':
-        // Keys such as `__proto__` and repeated ones, as JSON.parse has them.
+        // Handles `__proto__` and duplicate keys as JSON.parse does.
         return Object.fromEntries(node.parts.map((part) => [part.name, valueOf(part.value)]));
       case 'array':
         return node.parts.map(valueOf);
@@ -196,7 +198,7 @@ test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () =
   }
 });
 
-test('FM-1 escaped names are read as what they say', () => {
+test('FM-1 escaped property names are unescaped', () => {
   const root = rootOf(String.raw`{"\u0041b": 1, "\/": 2, "\u00e9": 3, "\\": 4}`);
   assert.ok(root.kind === 'object');
   assert.deepEqual(
@@ -249,7 +251,7 @@ test('FM-2 FM-3 an edited item reads back, and others stay', () => {
   );
 });
 
-test('FM-2 FM-3 new items keep their place, done ones go alone', () => {
+test('FM-2 FM-3 new items are inserted in place, and only done items are cleared', () => {
   fc.assert(
     fc.property(
       checklist,

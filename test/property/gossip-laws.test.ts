@@ -1,4 +1,4 @@
-/** MB: what two members that gossip come to know, in how many bytes, and whom they believe. */
+/** MB: what two gossiping members learn, how many bytes it takes, and which records they trust. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -28,7 +28,7 @@ interface Sent {
   readonly bytes: number;
 }
 
-/** Two members that know something each, and a wire between them that carries all at once. */
+/** Two members with their own rosters, connected without latency. */
 class Pair {
   readonly sent: Sent[] = [];
   readonly broadcasts: Message[] = [];
@@ -46,7 +46,7 @@ class Pair {
       one.core.team.detector.connected(other.member, 0);
   }
 
-  /** One exchange, until nothing is on the wire. */
+  /** Runs one exchange until no message is in flight. */
   exchange(): void {
     this.a.at(1, () => this.a.gossip.contact('m1'));
     this.deliver();
@@ -112,7 +112,7 @@ test('MB-21 an exchange gives both the later of every record', () => {
   );
 });
 
-test('MB-21 bucket settings travel the same way', () => {
+test('MB-21 an exchange also synchronizes bucket settings', () => {
   const pair = new Pair([], []);
   pair.a.core.team.buckets.merge({ bucket: 'birds', version: 1, by: 'm0', settings: { ...DEFAULT_SETTINGS, n: 5 } });
   pair.b.core.team.buckets.merge({
@@ -155,7 +155,7 @@ test('MB-21 a newcomer learns a large team in bounded messages', () => {
   assert.ok(pair.sent.every(({ bytes }) => bytes < 300_000));
 });
 
-test('MB-21 a record that nobody believes is asked for once', () => {
+test('MB-21 a forged record is requested only once', () => {
   const forged = { ...recordOf(7), name: 'Eve' };
   const pair = new Pair([], [forged]);
   pair.exchange();
@@ -163,7 +163,7 @@ test('MB-21 a record that nobody believes is asked for once', () => {
   assert.ok(pair.sent.length < 8, pair.kinds().join(' '));
 });
 
-test('MB-21 whatever differs in a record makes another root', () => {
+test('MB-21 any change to a record changes the root', () => {
   const rootOf = (record: MemberRecord): string => {
     const records = new Map([[record.member, record]]);
     return Buffer.from(new FactTree(new Roster(team, fakeSigner('m0'), records), new BucketRegistry()).root()).toString(
@@ -216,7 +216,7 @@ test('MB-21 ranges differ exactly where a fact does', () => {
   );
 });
 
-test('MB-21 the root follows from the facts alone', () => {
+test('MB-21 the root depends only on the facts', () => {
   const rumoured = fc.record({
     member: fc.integer({ min: 0, max: 12 }),
     incarnation: fc.integer({ min: 1, max: 4 }),
@@ -246,7 +246,7 @@ test('MB-21 the root follows from the facts alone', () => {
   );
 });
 
-test('MB-23 all peers have their turn, the longest waiting first', () => {
+test('MB-23 all peers are contacted in turn, the longest waiting first', () => {
   const asked: MemberId[] = [];
   const peers = Array.from({ length: 20 }, (_, index) => recordOf(index + 1));
   const member = new GossipMember({
@@ -256,7 +256,7 @@ test('MB-23 all peers have their turn, the longest waiting first', () => {
     records: new Map([recordOf(0), ...peers].map((record) => [record.member, record])),
     send: (to, message) => {
       asked.push(to);
-      // Answered at once: nobody owes anything.
+      // Reply immediately, so that no peer has an outstanding request.
       if (message.kind === 'gossip-beat')
         member.receive(to, { ...message, kind: 'gossip-beat-reply', news: [] }, member.core.kernel.now.nowMs);
     },
@@ -273,7 +273,7 @@ test('MB-23 all peers have their turn, the longest waiting first', () => {
   }
 });
 
-test('MB-23 peers that owe an answer take at most half', () => {
+test('MB-23 unresponsive peers get at most half of the contacts', () => {
   const asked: MemberId[] = [];
   const peers = Array.from({ length: 20 }, (_, index) => recordOf(index + 1));
   const silent = new Set(['m1', 'm2', 'm3', 'm4', 'm5', 'm6']);

@@ -1,4 +1,4 @@
-/** TR: what a member owes, against a model that remembers every key's way. */
+/** TR: checks a member's pending transfers against a model that tracks every bucket and partition. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -41,7 +41,7 @@ function owes(debts: readonly PendingTransfer[], at: PlacementSnapshot, bucket: 
   );
 }
 
-/** The true lacks of this member, key by key: a bucket's partition is complete from payment until it is lost. */
+/** What the member really lacks. A bucket's partition is complete from its fetch until the member stops owning it. */
 class Model {
   readonly #complete = new Set<string>();
 
@@ -75,7 +75,7 @@ const step = fc.oneof(
   fc.nat(Q - 1).map((pay) => ({ to: undefined, pay })),
 );
 
-test('TR-1 what is lacking is owed, and only what is owned', () => {
+test('TR-1 every missing partition is pending, and only owned ones are', () => {
   fc.assert(
     fc.property(stand, fc.array(step, { maxLength: 12 }), (first, steps) => {
       let [at, debts] = [first, debtsOfNothing(first, SELF)];
@@ -103,7 +103,7 @@ test('TR-1 what is lacking is owed, and only what is owned', () => {
   );
 });
 
-test('TR-1 while no bucket moves, nothing present is owed', () => {
+test('TR-1 while bucket settings are fixed, no complete partition is pending', () => {
   fc.assert(
     fc.property(classes, fc.array(fc.oneof(fc.tuple(ring, ring), fc.nat(Q - 1)), { maxLength: 12 }), (fixed, steps) => {
       let at: PlacementSnapshot = { current: ringOf(NAMES), pending: ringOf(NAMES), classes: fixed };
@@ -128,7 +128,7 @@ test('TR-1 while no bucket moves, nothing present is owed', () => {
   );
 });
 
-test('TR-1 a debt keeps the ring that it began with', () => {
+test('TR-1 a pending transfer keeps its original source ring', () => {
   const [r0, r1, r2] = [
     ringOf(['ben', 'cleo', 'dan']),
     ringOf(['ada', 'ben', 'cleo', 'dan']),
@@ -145,7 +145,7 @@ test('TR-1 a debt keeps the ring that it began with', () => {
   assert.ok(later.some(({ source }) => source === r0));
 });
 
-test('TR-6 a paid partition has met every acknowledged write', () => {
+test('TR-6 a completed fetch overlaps every write quorum', () => {
   const subset = fc.subarray(NAMES);
   fc.assert(
     fc.property(ring, fc.nat(Q - 1), subset, subset, (source, partition, whole, writers) => {
@@ -166,7 +166,7 @@ test('TR-6 a paid partition has met every acknowledged write', () => {
   );
 });
 
-test('TR-6 sources with debts count only when nobody else is left', () => {
+test('TR-6 incomplete sources count only when no other is left', () => {
   const source = ringOf(['ada', 'ben', 'cleo']);
   const debt: PendingTransfer = {
     scope: { n: 3, bucket: undefined },
@@ -194,7 +194,7 @@ test('TR-6 sources with debts count only when nobody else is left', () => {
   );
 });
 
-test('TR-6 when all are joining, each asks all others', () => {
+test('TR-6 when all members are joining, each fetches from all others', () => {
   const [ring, nobody] = [ringOf(['ada', 'ben', 'cleo']), ringOf([])];
   const stand: PlacementSnapshot = { current: nobody, pending: ring, classes: new Map() };
   const [debt] = debtsOfNothing(stand, SELF);

@@ -1,4 +1,4 @@
-/** An import may do to a key exactly what a merge would, over random histories. */
+/** Over random histories, importing a backup changes a key exactly as merging it would. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -15,7 +15,7 @@ import { actions, run } from './replica-model.ts';
 
 const RUNS = { numRuns: 500 };
 
-/** Carries the plan out as a coordinator does, under dots of an actor that nobody knows yet. */
+/** Applies the import plan as a coordinator does, with the dots of a new actor. */
 function imported(
   now: KeyObject,
   backup: KeyObject,
@@ -49,7 +49,7 @@ test('BK-1 an export imported again where it was made writes nothing', () => {
   );
 });
 
-test('BK-2 an import into nothing gives everything, once', () => {
+test('BK-2 an import into an empty key restores everything once', () => {
   fc.assert(
     fc.property(history, ({ reached }) => {
       for (const backup of reached) {
@@ -169,7 +169,7 @@ test('BK-6 an import never wins over a later write', () => {
   );
 });
 
-test('BK-6 nor over a later write during the import', () => {
+test('BK-6 an import never wins over a later write made during the import', () => {
   fc.assert(
     fc.property(dot, fc.nat(9), fc.nat(9), (at, early, late) => {
       const sibling = (writtenAt: number): StoredSibling => ({
@@ -240,7 +240,7 @@ test('CV-2 a context without some writes covers all others', () => {
   );
 });
 
-test('CV-1 the name of a dot says which it is', () => {
+test('CV-1 a dot’s name parses back to the dot', () => {
   fc.assert(
     fc.property(dot, (one) => assert.deepEqual(parseDot(dotName(one)), one)),
     RUNS,

@@ -1,6 +1,6 @@
 /**
- * LW: buckets in which the latest write wins, or did for a while, under clocks that are wrong and jump. Each replica
- * learns of the bucket's setting when it likes.
+ * LW: buckets that are, or once were, last-writer-wins, with clocks that are wrong and jump. Each replica learns of a
+ * setting change at an arbitrary time.
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ const ACTORS = ['x', 'y', 'z'];
 const NOON_MS = Date.UTC(2026, 5, 1, 12);
 const DAYS_30_MS = 30 * 86_400_000;
 const replica = fc.nat(2);
-/** Near the truth, or off by up to a month either way. */
+/** A wall clock that is nearly right, or off by up to a month either way. */
 const wallMs = fc
   .oneof(fc.integer({ min: 0, max: 20 }), fc.integer({ min: -DAYS_30_MS, max: DAYS_30_MS }))
   .map((offset) => NOON_MS + offset);
@@ -151,7 +151,7 @@ test('CV-10 LW-1 a write is later than all that it saw', () => {
   );
 });
 
-test('CV-10 the time that is shown is what the clock said', () => {
+test('CV-10 the displayed time is the wall-clock time, not the stamp', () => {
   const machine = new Machine();
   machine.stamps.observe(stampOfWall(NOON_MS + SKEW_MAX_MS));
   const stamp = machine.stamps.stamp(0);
@@ -192,7 +192,7 @@ test('LW-2 no merge drops a write that nothing replaced', () => {
   );
 });
 
-test('LW-2 a bucket that showed only the latest lost no siblings', () => {
+test('LW-2 last-writer-wins hides concurrent siblings without dropping them', () => {
   const at = (actor: string, stamp: number): KeyObject =>
     write(EMPTY_OBJECT, EMPTY_CONTEXT, {
       dot: { actor, counter: 1 },
@@ -311,7 +311,7 @@ test('CV-16 LW-4 a blind write is stamped near the present time', () => {
   );
 });
 
-test('LW-5 a clock set back keeps promises about deletions', () => {
+test('LW-5 stamps stay later than a reaped deletion if the clock is set back', () => {
   const machine = new Machine();
   const deletion = machine.stamps.stamp(0);
   assert.ok(machine.stamps.promisePast(deletion));

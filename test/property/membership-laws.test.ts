@@ -1,4 +1,4 @@
-/** MB: member records as a semilattice, and a roster that nothing unauthentic enters. */
+/** MB: member records form a semilattice, and the roster accepts only authentic records. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
@@ -29,7 +29,10 @@ const said = fc
   .tuple(fc.nat(NAMES.length - 1), fc.nat(3), fc.constantFrom(...STATUSES), fc.constantFrom('x', 'y'))
   .map(([index, incarnation, status, name]) => recordOf(index, incarnation, status, name));
 
-/** Removals dated before and after the admissions, which are all at 7; some say what they knew. Never by the member itself. */
+/**
+ * Records with optional removals by another member, dated around the admissions (all at time 7). Some removals list the
+ * admissions known to the remover.
+ */
 const authentic = fc
   .tuple(said, fc.option(fc.tuple(fc.constantFrom(...NAMES), fc.constantFrom(6, 7, 8), fc.option(fc.subarray(NAMES)))))
   .map(([record, out]) => {
@@ -49,7 +52,7 @@ const authentic = fc
     );
   });
 
-/** The core signs like this: the signature follows from the content. */
+/** As in the engine, the signature is determined by the content. */
 const oneMembersRecord = memberRecord.map((record) => {
   const mine = { ...record, member: 'ada', incarnation: record.incarnation % 3 };
   const removal =
@@ -114,19 +117,19 @@ test('MB-3 the roster is the same in any order and batches', () => {
   );
 });
 
-/** A removal by somebody who was never let in is none. */
+/** Ignores a removal by a member that was never admitted. */
 function withKnownRemoval(record: MemberRecord, known: ReadonlyMap<string, MemberRecord>): MemberRecord {
   return known.has(record.removal?.by ?? record.member) ? record : { ...record, removal: undefined };
 }
 
-/** Removed, or let in by somebody after that one's removal, or by somebody who was. */
+/** True if the member was removed, or its chain of admissions is invalid. */
 function isOut(member: string, records: ReadonlyMap<string, MemberRecord>): boolean {
   const record = records.get(member);
   if (record === undefined || record.removal !== undefined) return record !== undefined;
   return isLetInByNobody(member, records);
 }
 
-/** A removed member's own removal does not undo what it signed before; a void admission does. */
+/** True if an admission in the member's chain was signed after its signer's removal. Earlier admissions stay valid. */
 function isLetInByNobody(member: string, records: ReadonlyMap<string, MemberRecord>): boolean {
   const record = records.get(member);
   if (record === undefined || record.admission.by === member) return false;
@@ -142,7 +145,7 @@ test('MB-3 in one batch members may precede their inviters', () => {
   assert.equal(roster.offer(records).length, 4);
 });
 
-test('MB-3 an older record in a batch is no news', () => {
+test('MB-3 an older record in a batch does not override a newer one', () => {
   const [older, newer] = [recordOf(0, 1, 'up'), recordOf(0, 2, 'up')];
   for (const batch of [
     [older, newer],
@@ -155,7 +158,7 @@ test('MB-3 an older record in a batch is no news', () => {
   }
 });
 
-test('MB-4 nothing that was changed, or that nobody admitted, enters', () => {
+test('MB-4 tampered and unadmitted records are rejected', () => {
   const changes: readonly ((record: MemberRecord) => MemberRecord)[] = [
     (record) => ({ ...record, said: record.said === 'up' ? 'left' : 'up' }),
     (record) => ({ ...record, incarnation: record.incarnation + 1 }),
@@ -217,7 +220,7 @@ test('MB-4 a removal needs the signature of another member', () => {
   }
 });
 
-test('MB-5 a newcomer believes a team whose founder was removed', () => {
+test('MB-5 a new member accepts a team whose founder was removed', () => {
   const roster = new Roster(team, signerOf('zoe'));
   roster.offer([removed(recordOf(0, 1, 'up'), 'ada'), recordOf(1, 1, 'up')]);
   assert.deepEqual([roster.get('founder')?.status, roster.get('ada')?.status], ['removed', 'up']);

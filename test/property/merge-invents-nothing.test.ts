@@ -20,7 +20,7 @@ for (const kind of KINDS) {
   });
 }
 
-test('LV-54 more than three quarters of random edits merge without a question', () => {
+test('LV-54 more than three quarters of random edits merge automatically', () => {
   const samples = KINDS.flatMap((kind) =>
     [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))),
   );

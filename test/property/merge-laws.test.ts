@@ -1,4 +1,4 @@
-/** The laws of merging, over random records and texts. */
+/** Properties of merging, over random records and texts. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -32,7 +32,9 @@ const text = fc
   .map((l) => l.join(''));
 const texts = fc.array(text, { minLength: 2, maxLength: 5 });
 
-/** Every decision answered by one column, or where that one is silent by the first that speaks. */
+/**
+ * Resolves every decision in favour of one column or, where that column has no value, the first column that has one.
+ */
 function allFrom(model: MergeModel, column: number): Choices {
   const dot = model.columns[column]?.authors[0].dot ?? '';
   return Object.fromEntries(model.decisions.map(({ id }) => [id, { take: 'sibling', dot } as const]));
@@ -61,7 +63,7 @@ test('MG-1 choosing one sibling everywhere gives that sibling', () => {
   );
 });
 
-test('MG-1 the same for text, byte by byte', () => {
+test('MG-1 choosing one text everywhere gives that text, byte for byte', () => {
   fc.assert(
     fc.property(fc.option(text, { nil: undefined }), texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
@@ -104,7 +106,7 @@ test('MG-3 without a base, or with an old one, nothing is preselected', () => {
   );
 });
 
-test('MG-3 a deletion is never taken or dropped by itself', () => {
+test('MG-3 a deletion is never accepted or dropped automatically', () => {
   fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, [...values.slice(0, 3), undefined]));
@@ -242,7 +244,7 @@ test('binary values are taken whole or all kept', () => {
   );
 });
 
-test('MG-8 a draft’s answers never move to other questions', () => {
+test('MG-8 a draft’s choices are never applied to other decisions', () => {
   fc.assert(
     fc.property(record, records, records, fc.nat(4), (base, before, after, column) => {
       const model = mergeModel(jsonReading(base, before));
@@ -261,7 +263,7 @@ test('MG-8 a draft’s answers never move to other questions', () => {
   );
 });
 
-test('prototypes stay as they are', () => {
+test('merging never pollutes prototypes', () => {
   fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
@@ -279,7 +281,7 @@ function changesAt({ base, cells }: Decision): Set<string> {
   return new Set(cells.filter((cell) => base === undefined || !sameCell(cell, base)).map(cellKey));
 }
 
-/** An order is kept where siblings share it; the place of rows they lack is the merge's own. */
+/** An order that the siblings share is preserved; the merge chooses the position of rows that they lack. */
 function normal(value: Json | undefined): Json {
   return value ?? null;
 }

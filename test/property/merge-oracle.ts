@@ -1,8 +1,8 @@
-/** Judges automatic merges of random edits. It has its own reader and shares no code with the merge that it judges. */
+/** An oracle for auto-merges of random edits. It has its own parser and shares no code with the merge under test. */
 import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
 import { COMMON_NAMES, textOf, type Sample } from './random-edits.ts';
 
-/** One line, item or field, with the heading and table header under which it stands. */
+/** One line, item or field, with the heading and table header above it. */
 interface Statement {
   readonly name: string;
   readonly place: string;
@@ -20,7 +20,7 @@ export function mergeOf({ kind, contentType, base, versions }: Sample): string |
   return mergedByItself(others, first)?.value;
 }
 
-/** The first way in which `merged` breaks the law, if it does. */
+/** Describes the first violation in `merged`, or returns `undefined`. */
 export function violationIn({ kind, base, versions }: Sample, merged: string): string | undefined {
   const texts = [...new Set(versions.map((doc) => textOf(kind, doc)))];
   const [before, result, ...sides] = [textOf(kind, base), merged, ...texts].map(statementsIn) as [

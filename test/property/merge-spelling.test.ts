@@ -1,4 +1,4 @@
-/** A merge writes JSON as its siblings did, and never another value. */
+/** A merge preserves the JSON formatting of its siblings without changing any value. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -21,7 +21,7 @@ const written = fc
   .tuple(value, fc.constantFrom('', ' ', '\t'), fc.constantFrom('', '\n', '\r\n'))
   .map(([json, indent, end]) => JSON.stringify(json, null, indent).replaceAll('\n', end === '' ? '\n' : end) + end);
 
-test('WN-135 whatever is merged is written as that value', () => {
+test('WN-135 the formatted result parses to the merged value', () => {
   fc.assert(
     fc.property(value, fc.array(written, { minLength: 1, maxLength: 3 }), (merged, texts) => {
       const text = spell(merged, texts);
@@ -75,7 +75,7 @@ test('WN-135 a number is saved as it is typed or chosen', () => {
     assert.equal(price({ take: 'edit', text }), `{"name":"Lamp","price":${text}}`);
 });
 
-test('WN-135 who only spells a number another way is heard', () => {
+test('WN-135 a change to only the spelling of a number is kept', () => {
   const base = '{"rows":[{"id":1,"price":12.5},{"id":2,"price":4}],"n":1}';
   const one = base.replace('12.5', '12.50');
   const other = base.replace('"n":1', '"n":2');

@@ -1,4 +1,4 @@
-/** Merges without asking: the same from the same versions, whoever merges, and nothing lost. */
+/** Auto-merge gives the same result on every member for the same versions, and loses nothing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -18,7 +18,7 @@ const version = (dot: string, value: string | null, contentType: string): Versio
   contentType,
 });
 
-/** Values of which many edits touch each other, and many do not. */
+/** Small alphabets, so that both conflicting and independent edits are common. */
 const note = fc
   .array(fc.constantFrom('a\n', 'b\n', 'c\n', 'd\r\n', '\n'), { maxLength: 7 })
   .map((lines) => lines.join(''));
@@ -60,7 +60,7 @@ test('LV-23 members merge what windows would save without asking', () => {
   );
 });
 
-test('LV-23 what one side alone changed stands in the result', () => {
+test('LV-23 a change made by only one side is in the result', () => {
   const words = (text: string | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
   fc.assert(
     fc.property(apart, ({ base, versions: [one] }) => {
@@ -71,8 +71,8 @@ test('LV-23 what one side alone changed stands in the result', () => {
   );
 });
 
-test('LV-21 of two merges of the same versions all releases take the same', () => {
-  // The base is one of them then. The spelling of the result is that of releases from before this law.
+test('LV-21 all releases pick the same of two merges of the same versions', () => {
+  // In that case one of the two versions is the base. The result must be spelled as earlier releases spell it.
   fc.assert(
     fc.property(apart, ({ versions: [one, other] }) => {
       if (one === undefined || other === undefined) return;
@@ -98,7 +98,7 @@ const together = (base: string, ...texts: readonly string[]): string | undefined
     version('z:1', base, 'text/markdown'),
   )?.value;
 
-test('LV-28 lines of several people stand below each other', () => {
+test('LV-28 lines added by several people are all kept, one below the other', () => {
   const cases: readonly (readonly [string, readonly string[], string | undefined])[] = [
     ['Mon\n', ['Mon\nanna\n', 'Mon\nben\n'], 'Mon\nanna\nben\n'],
     ['Mon', ['Mon\nanna', 'Mon\nben'], 'Mon\nanna\nben'],
@@ -111,7 +111,7 @@ test('LV-28 lines of several people stand below each other', () => {
     ['Mon\nTue\nWed\n', ['Mon\n', 'Mon\nTue\nnew\nWed\n'], undefined],
     ['Mon', ['Mon, early', 'Mon, late'], undefined],
     ['Mon\nTue', ['MonTue', 'Mon\nTUE'], undefined],
-    // An edit that goes on in the next line leaves no place between the two.
+    // No line can be inserted into an edit that continues on the next line.
     ['milk\neggs\n', ['2 milk\n6 eggs\n', 'milk\nbread\neggs\n'], undefined],
     ['Ann\nBen\n', ['Ann: 100 €\n200 € for Ben\n', 'Ann\nCy\nBen\n'], undefined],
     ['milk\neggs\n', ['2 milk\n6 eggs\n', 'milk\neggs\nbread\n'], '2 milk\n6 eggs\nbread\n'],
@@ -122,7 +122,7 @@ test('LV-28 lines of several people stand below each other', () => {
     assert.equal(together(base, ...texts), result, JSON.stringify([base, texts]));
 });
 
-test('LV-28 a row and other columns of one table wait for a person', () => {
+test('LV-28 a new row and changed columns in one table need a manual merge', () => {
   const table = (rows: readonly (readonly string[])[]): string =>
     rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const note = (rows: readonly (readonly string[])[]): string => `# Stock\n\n${table(rows)}\nCall Ben.\n`;
@@ -165,7 +165,7 @@ test('LV-28 a row and other columns of one table wait for a person', () => {
   );
 });
 
-test('WN-130 merged notes end their lines as their common version', () => {
+test('WN-130 a merged note keeps the line endings of its base', () => {
   const [unix, windows] = ['Mon\nTue\n', 'Mon\r\nTue\r\n'];
   assert.equal(together(unix, `${windows}anna\r\n`, `${unix}ben\n`), 'Mon\nTue\nanna\nben\n');
   assert.equal(together(windows, `${unix}anna\n`, `${windows}ben\r\n`), 'Mon\r\nTue\r\nanna\r\nben\r\n');
@@ -206,7 +206,7 @@ test('LV-28 no written text is lost in a merge', () => {
   );
 });
 
-test('LV-28 a merge has only whole lines, each as often as people left it', () => {
+test('LV-28 a merge has only whole lines, each the right number of times', () => {
   const names = ['milk', 'eggs', 'bread', '', ''];
   const step = fc.record({ do: fc.constantFrom('add', 'change', 'remove', 'space'), at: fc.nat(6) });
   const list = fc
@@ -251,7 +251,7 @@ test('LV-28 a merge has only whole lines, each as often as people left it', () =
   );
 });
 
-test('LV-24 deletions, bytes and versions without a base wait for people', () => {
+test('LV-24 deletions, binary values and versions without a base need a manual merge', () => {
   const [base, one, two] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map((value, at) =>
     version(`a:${at}`, value, 'text/plain'),
   ) as [Version, Version, Version];

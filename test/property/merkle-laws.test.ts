@@ -1,4 +1,4 @@
-/** AE: the incremental tree against one built from scratch. */
+/** AE: checks the incrementally updated Merkle tree against one built from scratch. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -122,7 +122,7 @@ test('AE-1 the tree of several buckets is the XOR of theirs', () => {
   );
 });
 
-/** Walks down as an exchange does. @returns what both sides list where they differ, and how much was sent. */
+/** Descends the tree as an exchange does. @returns The entries listed in differing ranges, and the bytes sent. */
 function walkDown(
   range: LeafRange,
   ours: readonly Entry[],

@@ -1,4 +1,4 @@
-/** The laws of names as they are shown, over text of whatever is in Unicode. */
+/** Properties of displayed names, over arbitrary Unicode text. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

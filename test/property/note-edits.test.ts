@@ -1,4 +1,4 @@
-/** Notes as people edit them: lines are moved, sorted and put under headings while others change the same note. */
+/** Realistic concurrent edits of a note: lines are moved, sorted and placed under headings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -26,7 +26,7 @@ interface Example {
   readonly base: string;
   readonly one: string;
   readonly other: string;
-  /** In either order of the two; `undefined`: people decide. */
+  /** The expected result in either order of the sides; `undefined` for a manual merge. */
   readonly merged: string | undefined;
 }
 
@@ -40,7 +40,7 @@ function check(examples: Readonly<Record<string, Example>>): void {
   }
 }
 
-test('LV-49 a line that one person moved and another changed is a question', () => {
+test('LV-49 a line that one person moved and another changed is a conflict', () => {
   const base = '- [ ] milk\n- [ ] eggs\n- [ ] bread\n- [ ] salt\n';
   const moved = '- [ ] eggs\n- [ ] bread\n- [ ] salt\n- [ ] milk\n';
   const [milk, ticked] = ['- [ ] milk\n', '- [x] milk, 2 l\n'];
@@ -191,7 +191,7 @@ test('LV-51 a merge changes no number', () => {
 const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
 const TABLE = row('Item', 'Count', 'Room') + row('---', '---', '---');
 
-test('LV-53 two different edits of one line are a question', () => {
+test('LV-53 two different edits of one line are a conflict', () => {
   const lamp = (count: string, room: string): string => TABLE + row('Lamp', count, room);
   const stock = row('Item', 'Size', 'Count', 'Remark') + row('---', '---', '---', '---');
   check({
@@ -220,7 +220,7 @@ test('LV-53 two different edits of one line are a question', () => {
   });
 });
 
-test('LV-28 a new row and a new column are a question, however the table is written', () => {
+test('LV-28 a new row and a new column conflict, in any table syntax', () => {
   for (const [quote, dashes] of [
     ['', ''],
     ['', '|---|\n'],
@@ -274,7 +274,7 @@ test('LV-53 each tick is an edit of its own', () => {
   });
 });
 
-test('LV-55 a number that two people changed alike is a question', () => {
+test('LV-55 the same change to a number by two people is a conflict', () => {
   const base = `${TABLE}${row('Gloves', '10', 'Lab')}\nLog\n`;
   const taken = base.replace('10', '9');
   const moved = base.replace('Lab', 'Hall');
@@ -379,7 +379,7 @@ test('LV-28 paragraphs that several people add stay separate paragraphs', () => 
   });
 });
 
-test('LV-50 what two people write under the same new heading stands under one', () => {
+test('LV-50 the same new heading from two people appears once', () => {
   const base = '# Mon\n- milk\n';
   assert.equal(
     together(base, [`${base}\n# Tue\n- eggs\n`, `${base}\n# Tue\n- salt\n`]),
@@ -387,11 +387,11 @@ test('LV-50 what two people write under the same new heading stands under one', 
   );
 });
 
-test('LV-24 a note that somebody emptied while others wrote in it waits for people', () => {
+test('LV-24 emptying a note conflicts with concurrent edits', () => {
   check({ emptied: { base: 'milk\neggs\n', one: '', other: 'milk\neggs\nsalt\n', merged: undefined } });
 });
 
-test('LV-28 edits far apart in a long note are no contradiction', () => {
+test('LV-28 edits far apart in a long note do not conflict', () => {
   const lines = Array.from({ length: 1_500 }, (_, index) => `line ${index}\n`);
   const ends = lines.with(0, 'first\n').with(-1, 'last\n');
   check({
@@ -407,7 +407,7 @@ test('LV-28 edits far apart in a long note are no contradiction', () => {
 type Lines = readonly string[];
 type Step = readonly [kind: keyof typeof EDITS, at: number, to: number];
 
-/** Each line has a name of its own behind its last blank. */
+/** The last word of each line is a unique name. */
 const EDITS = {
   change: (lines: Lines, at: number, _to: number, name: string): Lines =>
     lines.map((line, index) => (index === at ? line.replace(/(\S+)$/, `${name} $1`) : line)),
@@ -437,7 +437,7 @@ const edited = (lines: Lines, who: string, steps: readonly Step[]): Lines =>
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 const namesIn = (text: string): Lines => text.match(/\S+$/gm) ?? [];
 
-test('LV-49 every line stands in a merge once, and none that somebody took out', () => {
+test('LV-49 a merge has every line once, and no deleted line', () => {
   const steps = stepsOf(Object.keys(EDITS) as Step[0][]);
   fc.assert(
     fc.property(note, fc.tuple(steps, steps), fc.constantFrom('text/markdown', 'text/css'), (base, people, type) => {
@@ -456,7 +456,7 @@ test('LV-49 every line stands in a merge once, and none that somebody took out',
   );
 });
 
-test('LV-50 lines that several people put in at one place have the headings above them that they were written under', () => {
+test('LV-50 lines inserted at the same place stay under their own headings', () => {
   const headings = (text: string): ReadonlyMap<string, string> => {
     let heading = '';
     return new Map(

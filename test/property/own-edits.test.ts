@@ -1,4 +1,4 @@
-/** The laws of undo: whatever others write meanwhile, it takes back one's own typing, and nothing else. */
+/** Properties of undo: whatever others write meanwhile, it reverts only the user's own typing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -20,7 +20,7 @@ const SEED = { seed: 20_261_219 };
 const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', '\r\n', '😀', '😁'), maxLength: 12 });
 const place = fc.nat({ max: 40 });
 
-/** A change of whatever text is there: a stretch is replaced. */
+/** Replaces a range of any text; positions wrap around the text's length. */
 const splice = fc.record({
   at: place,
   length: fc.nat({ max: 4 }),
@@ -33,7 +33,7 @@ function changing(source: string, { at, length, insert }: AnySplice): Changes {
   return changesOf(source, [{ from, to: Math.min(source.length, from + length), insert }]);
 }
 
-test('WN-131 changes of one text, laid over each other, meet', () => {
+test('WN-131 concurrent changes converge when rebased onto each other', () => {
   fc.assert(
     fc.property(text, text, text, (base, one, other) => {
       const [a, b] = [changesBetween(base, one), replacement(base, other)];
@@ -65,7 +65,7 @@ function turnedAll(edits: OwnEdits, turn: typeof undone): { readonly edits: OwnE
   return { edits, steps };
 }
 
-test('WN-131 undo ends at the latest text from outside', () => {
+test('WN-131 undo stops at the latest remote text', () => {
   fc.assert(
     fc.property(text, fc.array(event, { maxLength: 25 }), (first, events) => {
       let [edits, outside] = [opened(first), first];
@@ -151,7 +151,7 @@ test('WN-131 undo and redo make no value that nobody wrote', () => {
       const fieldsOf = (source: string): Fields => JSON.parse(source) as Fields;
       let [edits, common, count] = [opened(textOf({ a: '100', b: '100', c: '100' })), '', 100];
       common = edits.text;
-      /** What others wrote last in a field, until it is typed over here. */
+      /** The last remote value of each field, until it is overwritten locally. */
       const others = new Map<string, string>();
       const written = new Set(['100']);
       for (const { is, field } of steps) {

@@ -1,4 +1,4 @@
-/** QP: counting replies and choosing whom to ask, against recounts by hand. */
+/** QP: checks reply counting and target selection against naive models. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -10,14 +10,14 @@ import type { Liveness } from '../../p2p/types.ts';
 
 const word = fc.constantFrom('any' as const, 'one' as const, 'quorum' as const, 'all' as const);
 
-test('QP-1 a quorum is the least overlapping number', () => {
+test('QP-1 a quorum is the smallest size that always overlaps', () => {
   for (let copies = 1; copies <= 50; copies += 1) {
     const least = Array.from({ length: copies }, (_, index) => index + 1).find((size) => 2 * size > copies);
     assert.equal(quorumSize('quorum', copies), least);
   }
 });
 
-test('QP-1 a request needs one to all copies', () => {
+test('QP-1 a quorum size is between one and the number of copies', () => {
   fc.assert(
     fc.property(fc.oneof(word, fc.integer({ min: 1, max: 100 })), fc.nat(100), (spec, copies) => {
       const size = quorumSize(spec, copies);
@@ -29,7 +29,7 @@ test('QP-1 a request needs one to all copies', () => {
   );
 });
 
-test('QP-2 more replies than copies are a mistake', () => {
+test('QP-2 requiring more replies than there are copies is invalid', () => {
   assert.deepEqual(
     [1, 3, 4, 0, 1.5].map((spec) => isPossible(spec, 3)),
     [true, true, false, false, false],
@@ -44,7 +44,7 @@ const target = fc.record({
   role: fc.constantFrom('primary' as const, 'fallback' as const),
   standsFor: fc.constantFrom(undefined, ...members),
 });
-/** Six members on four machines: answers of one machine count once. */
+/** Six members on four machines. Replies from the same machine count once. */
 const machineOf = (member: string): string => ({ b: 'a', d: 'c' })[member] ?? member;
 const machines = (some: Iterable<string>): number => new Set([...some].map(machineOf)).size;
 const event = fc.oneof(
@@ -55,7 +55,7 @@ const event = fc.oneof(
   fc.record({ kind: fc.constant('add' as const), target }),
 );
 
-test('QP-3 a primary and its stand-ins have one place', () => {
+test('QP-3 a primary and its fallbacks count as one reply', () => {
   fc.assert(
     fc.property(
       fc.uniqueArray(target, { selector: ({ member }) => member }),
@@ -149,7 +149,7 @@ const situation = fc
     liveness: (member: string): Liveness => states[members.indexOf(member)] ?? 'down',
   }));
 
-test('QP-4 sloppy requests add one healthy stand-in per absent primary', () => {
+test('QP-4 sloppy requests add one healthy fallback per offline primary', () => {
   fc.assert(
     fc.property(situation, ({ list, liveness }) => {
       const targets = chooseTargets(list, liveness, true);
@@ -181,7 +181,7 @@ test('QP-4 sloppy requests add one healthy stand-in per absent primary', () => {
   );
 });
 
-test('QP-5 strict: only primaries that are not known to be away', () => {
+test('QP-5 strict requests go only to primaries not known to be down', () => {
   fc.assert(
     fc.property(situation, ({ list, liveness }) => {
       const targets = chooseTargets(list, liveness, false);

@@ -1,6 +1,6 @@
 /**
- * Random documents, edited concurrently by two or three people. The generator knows which line is which thing, so a
- * test can judge a merge without comparing texts the way the product does.
+ * Random documents, edited concurrently by two or three people. The generator tracks the identity of each line, so a
+ * test can check a merge without diffing texts as the product does.
  */
 import { SeededRandom } from '../sim/random.ts';
 
@@ -9,7 +9,7 @@ export type Kind = (typeof KINDS)[number];
 
 /** A line of a note, an item of a checklist, a row of a table or an entry of a record's log. */
 export interface Thing {
-  /** A single word that stays through all edits. */
+  /** A single word that identifies the thing through all edits. */
   readonly name: string;
   readonly words: string;
   readonly count: number;
@@ -37,7 +37,7 @@ export interface Sample {
   readonly versions: readonly Doc[];
 }
 
-/** Things that several people may think of at once. */
+/** Names that several people may add concurrently. */
 export const COMMON_NAMES = ['eggs', 'toner'];
 const STYLES = {
   note: ['paragraph', 'list', 'checklist', 'table'],
@@ -103,7 +103,7 @@ function lineOf({ name, words, count, done }: Thing, style: Section['style']): s
   return `${{ paragraph: '', list: '- ', checklist: done ? '- [x] ' : '- [ ] ' }[style]}${name} ${words} ${count}`;
 }
 
-/** The edits and how many of 100 are of each kind. */
+/** The kinds of edit, with their frequency in percent. */
 const EDITS = Object.entries({
   append: 22,
   insert: 12,

@@ -1,4 +1,4 @@
-/** Records and checklists as people edit them while others change the same one. */
+/** Realistic concurrent edits of records and checklists. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -24,7 +24,7 @@ const merged = (base: unknown, ...values: readonly unknown[]): unknown => {
   return text === undefined ? undefined : (JSON.parse(text) as { readonly it: unknown }).it;
 };
 
-test('LV-52 the entries of a list merge, and two edits of a text are a question', () => {
+test('LV-52 list entries merge, but two edits of a string conflict', () => {
   const text = 'The lamp flickers in the evening.\nBulb?\nAsk Ben.';
   const place = 'Please deliver it to this address:\nMain St 1\nBerlin';
   const [lamp, desk, sofa] = ['Lamp', 'Desk', 'Sofa'].map((name) => ({ name, room: 'Hall' }));
@@ -94,7 +94,7 @@ test('LV-53 a checklist item merges only if one person made all of its changes',
   );
 });
 
-test('LV-55 a number that two people changed alike is a question', () => {
+test('LV-55 the same change to a number by two people is a conflict', () => {
   const cases: readonly (readonly [unknown, unknown])[] = [
     [10, 9],
     [null, 1],
@@ -116,7 +116,7 @@ test('LV-55 a number that two people changed alike is a question', () => {
   }
 });
 
-test('LV-49 an entry that one person moved to another list and another moved or removed is a question', () => {
+test('LV-49 moving an entry to another list conflicts with moving or removing it', () => {
   for (const card of ['toner', { id: 1, title: 'toner' }]) {
     const board = (list?: string): unknown => ({
       open: [],
@@ -130,7 +130,7 @@ test('LV-49 an entry that one person moved to another list and another moved or 
   }
 });
 
-test('LV-52 no tag stands in a merge more often than somebody wrote it', () => {
+test('LV-52 no tag occurs more often in a merge than in any version', () => {
   const tags = fc.array(fc.constantFrom(...'abcd'), { maxLength: 5 });
   fc.assert(
     fc.property(tags, fc.array(tags, { minLength: 2, maxLength: 3 }), (base, lists) => {
@@ -143,7 +143,7 @@ test('LV-52 no tag stands in a merge more often than somebody wrote it', () => {
   );
 });
 
-test('LV-52 rows without ids keep their spelling in another place', () => {
+test('LV-52 rows without ids keep their formatting when they shift', () => {
   const base = '{ "rows": [\n  { "name": "Lamp", "cost": 12.50 }\n] }\n';
   const one = base.replace('[\n', '[\n  { "name": "Desk", "cost": 7.0 },\n');
   const other = base.replace(' }\n', ' },\n  { "name": "Sofa", "cost": 9.00 }\n');
@@ -172,7 +172,7 @@ const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0
   maxLength: 3,
 });
 
-test('FM-4 a merged list has every item once, as it was changed, and none that somebody took out', () => {
+test('FM-4 a merged list has every item once, with its edits, and no deleted item', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {
       const base = Array.from({ length }, (_, index): Item => ({ id: `i${index}`, text: `item ${index}` }));

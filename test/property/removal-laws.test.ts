@@ -1,4 +1,4 @@
-/** MB: whoever holds the key of a removed member gets nobody in. */
+/** MB: the key of a removed member cannot admit new members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -11,7 +11,7 @@ function idsOf(roster: Roster): readonly string[] {
   return [...roster.members()].sort();
 }
 
-/** Ada let Ben in; Cleo, whom the founder let in, takes Ada out. What all of them then hold. */
+/** The roster after Ada admitted Ben, and Cleo, admitted by the founder, removed Ada. */
 function withoutAda(): readonly MemberRecord[] {
   const cleo = new Roster(team, signerOf('cleo'));
   cleo.offer([recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), letIn('ben', 'ada', 7), letIn('cleo', 'founder', 7)]);
@@ -32,14 +32,14 @@ test('MB-37 a backdated admission of a removed member fails', () => {
 });
 
 interface Forged {
-  /** Let in by the stolen key, or by one of the devices before it. */
+  /** The admitter: 0 is the stolen key, and higher numbers are earlier forged devices. */
   readonly by: number;
   readonly at: number;
-  /** The device takes Ada out as well, dated so, and names all the others. */
+  /** If set, the device also removes Ada with this date, listing all the other forged devices as known. */
   readonly removesAt: number | null;
 }
 
-/** Records that the key of a removed member, and those whom it lets in, can sign without removing anybody else. */
+/** Records that a removed member's key, and the devices it admits, can sign without removing any other member. */
 function forge(devices: readonly Forged[]): readonly MemberRecord[] {
   const names = ['ada', ...devices.map((_, index) => `thief${index}`)];
   const ada = recordOf(1, 1, 'up');
@@ -98,7 +98,7 @@ test('MB-37 an admission unknown to the remover needs another one', () => {
   }
 });
 
-test('MB-38 a member removes its own inviter by dates', () => {
+test('MB-38 a member’s removal of its own inviter falls back to dates', () => {
   const all = [recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), letIn('ben', 'ada', 7), letIn('cleo', 'founder', 7)];
   const [ben, cleo] = ['ben', 'cleo'].map((name) => new Roster(team, signerOf(name))) as [Roster, Roster];
   ben.offer(all);
@@ -114,7 +114,7 @@ test('MB-38 a member removes its own inviter by dates', () => {
   assert.deepEqual(remove(cleo, 'ada', 11), [], 'once');
 });
 
-test('MB-38 a removal that does not fit goes by dates', () => {
+test('MB-38 a removal with too many admissions to list falls back to dates', () => {
   const many = Array.from({ length: ADMITTED_MAX }, (_, index) => letIn(`m${index}`, 'ada', 7));
   for (const [letInMore, says] of [
     [[], true],
@@ -141,7 +141,7 @@ test('MB-38 a removal that does not fit goes by dates', () => {
   }
 });
 
-test('MB-38 only the founder or proven members say what they knew', () => {
+test('MB-38 only the founder or proven members may list known admissions', () => {
   const founder = removed(recordOf(0, 1, 'up'), 'ada', 9, { admitted: [], path: [recordOf(1, 1, 'up').admission] });
   const known = { admitted: [], path: [letIn('cleo', 'founder', 8).admission] };
   const roster = learn([recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), letIn('cleo', 'founder', 7)], 99);

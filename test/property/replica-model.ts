@@ -1,6 +1,6 @@
 /**
- * A tiny team with one key: replicas that mint dots, clients with contexts that may be stale, and
- * merges in any order. Beside each real value stands a dumb one that keeps whole sets of writes.
+ * A small team with one key: replicas that issue dots, clients with possibly stale contexts, and merges in any order.
+ * Each real value is paired with a naive model that keeps full sets of writes.
  */
 import fc from 'fast-check';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
@@ -16,7 +16,7 @@ const NOTHING_SEEN = { real: EMPTY_CONTEXT, seen: new Set() as ReadonlySet<strin
 export type Action =
   /** A client reads a replica and remembers what it saw. */
   | { readonly kind: 'read'; readonly replica: number }
-  /** A write through one of the contexts that any client ever got; 0 is none. */
+  /** A write with any context that a client has received; 0 is the empty context. */
   | { readonly kind: 'write'; readonly replica: number; readonly context: number; readonly gap: number }
   | { readonly kind: 'merge'; readonly from: number; readonly to: number };
 
@@ -32,7 +32,7 @@ export const actions: fc.Arbitrary<readonly Action[]> = fc.array(
 
 export interface Written {
   readonly dot: Dot;
-  /** Names of all writes that its writer had seen, whole history. */
+  /** The dots of all writes that the writer had seen, transitively. */
   readonly seen: ReadonlySet<string>;
   readonly before: KeyObject;
   readonly handedIn: CausalContext;
@@ -87,7 +87,7 @@ export function run(script: readonly Action[]): Run {
   return { replicas, reached, writes, contexts: contexts.map(({ real }) => real) };
 }
 
-/** The dumb answer: writes that nobody overwrote knowingly. */
+/** The model's siblings: the writes that no other write had seen. */
 export function survivors(writes: readonly Written[]): string[] {
   return writes
     .map(({ dot }) => dotName(dot))

@@ -1,4 +1,4 @@
-/** CV-11: a write is one write, however often and wherever it is retried, and after it was replaced. */
+/** CV-11: a write counts once, however often and wherever it is retried, even after it was replaced. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -13,9 +13,9 @@ import { distinctWrites, dotOfWrite, isReused, REPLACED_MAX, replacedBy } from '
 const REPLICAS = 3;
 const replica = fc.nat(REPLICAS - 1);
 const action = fc.oneof(
-  /** A write of a new id by somebody who has read at `at`, or blind; coordinated by whoever is there. */
+  /** A write with a new id, either blind or after a read at `at`, coordinated by `by`. */
   fc.record({ kind: fc.constant('write' as const), at: replica, by: replica, blind: fc.boolean() }),
-  /** An earlier write again, with what it had handed in, anywhere. */
+  /** A retry of an earlier write with its original context, on any replica. */
   fc.record({ kind: fc.constant('retry' as const), at: replica, which: fc.nat() }),
   fc.record({ kind: fc.constant('merge' as const), at: replica, from: replica }),
 );
@@ -25,16 +25,16 @@ const attemptOf = (writeId: string) => ({ writeId, value: new Uint8Array([1]), c
 interface Attempt {
   readonly id: string;
   readonly seen: CausalContext;
-  /** The writes that the token of its reading told. */
+  /** The writes listed in the context token of the preceding read. */
   readonly told: readonly ReplacedWrite[];
-  /** Ids that its writer had read, and all that those had replaced. */
+  /** The ids that the writer had read, and all ids that those had replaced. */
   readonly over: ReadonlySet<string>;
 }
 
 class Team {
   readonly replicas: KeyObject[] = Array.from({ length: REPLICAS }, () => EMPTY_OBJECT);
   readonly attempts: Attempt[] = [];
-  /** A second dot was made for some write. */
+  /** True once any write has received a second dot. */
   hasRetried = false;
   #counter = 0;
 
@@ -71,7 +71,7 @@ class Team {
     const before = this.replicas[at]!;
     if (dotOfWrite(before, attemptOf(id)) !== undefined) return;
     const known = new Set(before.siblings.flatMap(({ writeId }) => [writeId, ...this.#over(writeId)]));
-    // A dot made in ignorance carries no list of what the same write has replaced elsewhere.
+    // A second dot does not list what the same write has replaced on other replicas.
     if (!this.hasRetried && known.size <= REPLACED_MAX)
       assert.ok(!known.has(id), `${id} is known to be replaced, and made again`);
     this.#counter += 1;
@@ -113,7 +113,7 @@ test('CV-11 any number of retries shows one sibling at most', () => {
   );
 });
 
-test('CV-11 no write is hidden that nothing shown has replaced', () => {
+test('CV-11 a write is hidden only if another write replaced it', () => {
   fc.assert(
     fc.property(fc.array(action, { maxLength: 20, size: 'max' }), (actions) => {
       const team = play(actions);
@@ -127,7 +127,7 @@ test('CV-11 no write is hidden that nothing shown has replaced', () => {
   );
 });
 
-/** `over` in a key's first object; a blind write beside it that eight siblings replace; all of them merged. */
+/** Writes and replaces `over`, adds a blind write, replaces that with eight siblings, and merges them all. */
 function mergeOfMany(over: string, idOf: (index: number) => string): KeyObject {
   let counter = 0;
   const add = (object: KeyObject, seen: CausalContext, writeId: string): ReturnType<typeof write> => {
@@ -143,7 +143,7 @@ function mergeOfMany(over: string, idOf: (index: number) => string): KeyObject {
   return add(object, object.context, 'merge').object;
 }
 
-test('CV-110 common memories of siblings are stored once', () => {
+test('CV-110 replaced write ids that siblings share are stored once', () => {
   for (const idOf of [(index: number) => `~${index}`, (index: number) => `sibling ${index}`]) {
     const merged = mergeOfMany('over', idOf);
     assert.notEqual(dotOfWrite(merged, attemptOf('over')), undefined);
@@ -161,7 +161,7 @@ test('CV-110 common memories of siblings are stored once', () => {
   }
 });
 
-test('CV-110 a write that was made at many coordinators takes one place', () => {
+test('CV-110 a write made on many coordinators uses one slot', () => {
   const made = (actor: string, writeId: string): KeyObject =>
     write(EMPTY_OBJECT, EMPTY_CONTEXT, {
       ...attemptOf(writeId),

@@ -1,4 +1,4 @@
-/** RG: the ring against the drawings of the paper and against dumb oracles. */
+/** RG: checks the ring against the figures in the Dynamo paper and against naive oracles. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -26,7 +26,7 @@ const seats = fc
   .tuple(seat, seat, seat, seat, seat, seat)
   .map((all): ReadonlyMap<string, Seat> => new Map(all.map((value, index) => ['ABCDEF'[index] ?? '', value])));
 
-/** Looks at every virtual node from the nearest clockwise one on; no search, no wrap arithmetic. */
+/** Visits every virtual node clockwise from the position, without binary search or modular arithmetic. */
 function dumbWalk(
   nodes: readonly VirtualNode[],
   position: bigint,
@@ -156,7 +156,7 @@ test('RG-7 a preference list has min(n, machines) primaries, then fallbacks', ()
   );
 });
 
-/** Boundaries of arcs and their neighbours are where mistakes live, so half of the positions are. */
+/** Half of the positions are on or next to an arc boundary, where bugs are most likely. */
 const place = fc.nat(16).chain((bits) => {
   const partitions = 2 ** bits;
   const arcs = BigInt(partitions * LEAVES_PER_PARTITION);
@@ -215,7 +215,7 @@ test('RG-1 a key’s place is its hash, and ids are unique', () => {
   );
 });
 
-test('RG-1 teams of other partition counts place a key by themselves', () => {
+test('RG-1 a key’s partition is computed per partition count', () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 3 }), fc.constantFrom(1, 64, 1_024), (key, partitions) => {
       const { position, partition, leaf } = keyRef('b', key, partitions);
@@ -259,7 +259,7 @@ test('RG-9 a join takes partitions only for the joiner', () => {
   }
 });
 
-test('RG-10 nobody keeps a tenth more than its share', () => {
+test('RG-10 no member exceeds its fair share by more than a tenth', () => {
   const sized = fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 4, maxLength: 24 });
   fc.assert(
     fc.property(sized, fc.integer({ min: 1, max: 4 }), fc.nat(), (weights, n, salt) => {
@@ -280,7 +280,7 @@ test('RG-10 nobody keeps a tenth more than its share', () => {
   );
 });
 
-test('RG-10 bounds never double a zone while another is empty', () => {
+test('RG-10 load bounds never put two copies in a zone while another has none', () => {
   const zoned = fc.array(fc.constantFrom('attic', 'cellar', 'yard', undefined), { minLength: 4, maxLength: 12 });
   fc.assert(
     fc.property(zoned, fc.integer({ min: 2, max: 4 }), (zones, n) => {
@@ -295,7 +295,7 @@ test('RG-10 bounds never double a zone while another is empty', () => {
   );
 });
 
-/** Teams of all kinds: machines with several members, zones of uneven size, weights far apart. */
+/** Varied teams: several members per machine, zones of uneven size and widely differing weights. */
 const variedTeam = fc
   .integer({ min: 2, max: 24 })
   .chain((count) =>
@@ -336,7 +336,7 @@ test('RG-30 placement agrees with a slow search', () => {
     }),
     { numRuns: 60 },
   );
-  // Several copies in a zone: who gives one away there decides for the others what they may give away.
+  // With several copies in one zone, moving one of them restricts which of the others may move.
   for (const [size, partitions, n] of [
     [12, 64, 5],
     [16, 64, 7],

@@ -1,4 +1,4 @@
-/** ST: siblings that are kept as a list of changes, against the plain list. */
+/** ST: checks siblings stored as a list of changes against the plain list. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -21,14 +21,14 @@ test('ST-130 the pieces of an object join to the same bytes', () => {
   );
 });
 
-/** Few dots and few bodies, so that siblings come back, change their place, or have other bytes than before. */
+/** Few dots and bodies, so that siblings often reappear, move or change their bytes. */
 const piece: fc.Arbitrary<SiblingPiece> = fc.record(
   { dot: fc.uint8Array({ minLength: 1, maxLength: 1, max: 12 }), body: fc.uint8Array({ maxLength: 2, max: 3 }) },
   { noNullPrototype: true },
 );
 const siblings = fc.array(piece, { maxLength: 12 });
 
-test('ST-130 a change leads from any siblings to any others', () => {
+test('ST-130 a change can transform any sibling list into any other', () => {
   fc.assert(
     fc.property(siblings, siblings, (before, after) =>
       assert.deepEqual(applyChange(before, encodeChange(before, after)), after),

@@ -1,4 +1,4 @@
-/** Members whose signatures are hashes, for the laws of rosters: what they sign, and what a roster makes of it. */
+/** Helpers for roster properties: member records with hashes as signatures, and rosters built from them. */
 import { createHash } from 'node:crypto';
 import { admitMember, removeMember, signRecord } from '../../p2p/membership/admission.ts';
 import { knownAdmissions } from '../../p2p/membership/known-admissions.ts';
@@ -10,7 +10,7 @@ import type { KnownAdmissions, MemberRecord, OwnStatus } from '../../p2p/types.t
 
 export const NAMES = ['founder', 'ada', 'ben', 'cleo', 'dan'];
 
-/** A signature is a hash that only code with the member's name makes: enough to be forged wrongly. */
+/** A signature is a hash keyed by the member's name, which is enough to detect a wrong signer. */
 export function signerOf(member: string): Signer {
   const sign = (by: string, body: Uint8Array): Uint8Array =>
     new Uint8Array(createHash('sha256').update(`${by}'s secret`).update(body).digest());
@@ -23,7 +23,7 @@ export function signerOf(member: string): Signer {
 
 export const team = foundTeam({ name: 'team', partitions: 8, founder: 'founder', nonce: new Uint8Array(16) });
 
-/** `index` was admitted by one of those before it, so that all chains lead to the founder. */
+/** Each member is admitted by an earlier one, so all chains lead to the founder. */
 export function recordOf(index: number, incarnation: number, status: OwnStatus, name = 'n'): MemberRecord {
   const member = NAMES[index] ?? '';
   const by = NAMES[Math.max(0, index - (index % 2) - 1)] ?? '';
@@ -46,7 +46,7 @@ export function removed(record: MemberRecord, by: string, at = 8, known?: KnownA
   return { ...record, status: 'removed', removal: removeMember(team, signerOf(by), record.member, at, known) };
 }
 
-/** The knowledge that `by` may claim: `letIn` is whom it knew the member to have let in. */
+/** The known admissions for a removal of `member` by `by`. `letIn` lists the members that `member` admitted. */
 export function knownTo(by: string, member: string, letIn: readonly string[]): KnownAdmissions | undefined {
   const own = [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up'));
   const admitted = letIn.map((name) =>
@@ -62,12 +62,12 @@ export function knownTo(by: string, member: string, letIn: readonly string[]): K
   );
 }
 
-/** Signs anew what a test has changed. */
+/** Signs a record again after a test has modified it. */
 export function resigned(record: MemberRecord, by = record.member): MemberRecord {
   return signRecord({ ...record, status: record.said }, signerOf(by));
 }
 
-/** Let in by `by`, whatever the names say. */
+/** A record for any name, admitted by `by`. */
 export function letIn(member: string, by: string, at: number, incarnation = 1): MemberRecord {
   return resigned({
     ...recordOf(1, incarnation, 'up'),
@@ -81,7 +81,7 @@ export function stateOf(roster: Roster): ReadonlyMap<string, MemberRecord> {
   return new Map(roster.all().map((record) => [record.member, record]));
 }
 
-/** Offers in batches; records whose admitter is not known yet come again, as gossip brings them. */
+/** Offers records in batches, and repeats as gossip would, until no more records are accepted. */
 export function learn(records: readonly MemberRecord[], batch: number): Roster {
   const roster = new Roster(team, signerOf('ada'));
   const round = (): number => {
@@ -93,7 +93,7 @@ export function learn(records: readonly MemberRecord[], batch: number): Roster {
   return roster;
 }
 
-/** @returns What is news by it. */
+/** @returns The records that the removal changed. */
 export function remove(roster: Roster, member: string, wallMs: number): readonly MemberRecord[] {
   const removal = roster.removal(member, wallMs);
   return removal === undefined ? [] : roster.offer([removal]);

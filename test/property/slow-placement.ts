@@ -1,6 +1,6 @@
 /**
- * Placement as its rule says it, and slowly: the oracle for `p2p/ring`. A search for a path looks at
- * every copy and at every member that may take it, one after the other.
+ * A slow, literal implementation of the placement rule, used as the oracle for `p2p/ring`. Its path search tries every
+ * copy with every member that could take it.
  */
 import type { Bounds, Holders, Meeting } from '../../p2p/ring/bounded-loads.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
@@ -15,7 +15,7 @@ import type { PartitionId } from '../../p2p/types.ts';
 const RING_STEPS = 2 ** 24;
 const AWAY_COST = 16 * RING_STEPS;
 
-/** The lists of all partitions. */
+/** The preference lists of all partitions. */
 export function slowLists(all: readonly RingMember[], partitions: number, n: number): readonly PreferenceList[] {
   const members = all.filter(({ weight }) => weight > 0).sort((a, b) => (a.member < b.member ? -1 : 1));
   const seats = new Map(members.map((member) => [member.member, member]));
@@ -63,7 +63,7 @@ interface Step {
   readonly to: number;
 }
 
-/** @param first The unbounded choice: ranks of the walk, `copies` for each partition. */
+/** @param first The choice without load bounds: for each partition, `copies` ranks in its walk. */
 function boundLoads(
   walks: readonly (readonly Meeting[])[],
   first: readonly Holders[],
@@ -86,7 +86,7 @@ class BoundedLoads {
   readonly #walks: readonly (readonly Meeting[])[];
   readonly #first: readonly Holders[];
   readonly #bounds: readonly Bounds[];
-  /** By member: partition → its rank in the walk of that partition. */
+  /** For each member: its rank in the walk of each partition that it holds. */
   readonly #kept: Map<PartitionId, number>[];
 
   constructor(walks: readonly (readonly Meeting[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
@@ -100,11 +100,11 @@ class BoundedLoads {
     }
   }
 
-  /** Moves copies along cheapest paths until nobody gives or nobody takes. */
+  /** Moves copies along cheapest paths until no member needs to give or can take one. */
   shift(gives: (load: number, bounds: Bounds) => boolean, takes: (load: number, bounds: Bounds) => boolean): void {
     const select = (wanted: typeof gives): number[] =>
       this.#bounds.flatMap((bounds, member) => (wanted(this.#kept[member]?.size ?? 0, bounds) ? [member] : []));
-    // Each path moves one copy out of a giver, so more paths than copies would be going in circles.
+    // Each path moves one copy off a giver, so more paths than copies would mean a cycle.
     for (let left = this.holders.length * (this.holders[0]?.length ?? 0); left > 0; left -= 1) {
       const [givers, takers] = [select(gives), select(takes)];
       if (givers.length === 0 || takers.length === 0) return;
@@ -114,7 +114,9 @@ class BoundedLoads {
     }
   }
 
-  /** From some giver to some taker; label-correcting, as moving a copy back home costs less than nothing. */
+  /**
+   * The cheapest path from any giver to any taker. Label-correcting, because moving a copy back has a negative cost.
+   */
   #cheapestPath(givers: readonly number[], takers: readonly number[]): readonly Step[] | undefined {
     const cost = new Float64Array(this.#bounds.length).fill(Infinity);
     const arrival: (Step | undefined)[] = [];
@@ -152,7 +154,7 @@ class BoundedLoads {
     return path;
   }
 
-  /** Steps of one path can meet in a partition; what is not allowed any more waits for the next path. */
+  /** Two steps of a path may touch the same partition. A step that has become invalid is left to a later path. */
   #take(step: Step): void {
     const { partition, from, to } = step;
     const ranks = this.holders[partition];
@@ -162,7 +164,7 @@ class BoundedLoads {
     this.#keptBy(partition, to)?.set(partition, to);
   }
 
-  /** The walk meets a machine once, so only zones can clash: a partition never loses one. */
+  /** A walk visits each machine once, so only zones can clash. A move must not reduce a partition's number of zones. */
   #isAllowed({ partition, from, to }: Step): boolean {
     const ranks = this.holders[partition] ?? [];
     if (ranks.includes(to)) return false;

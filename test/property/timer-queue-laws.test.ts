@@ -1,4 +1,4 @@
-/** The timer queue against a list that is sorted anew each time. */
+/** Checks the timer queue against a list that is re-sorted after each change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
