@@ -1,4 +1,4 @@
-/** The duties of every store's scan: all records, whole leaves, damage told and nothing hidden behind it. */
+/** The contract of every store's scan: it visits all records, in whole leaves, reports damage and continues past it. */
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { EMPTY_OBJECT } from '../../p2p/causality/key-object.ts';
@@ -10,7 +10,7 @@ import { keyRef, objectMutation } from './store-samples.ts';
 export interface ScannedStore {
   commit(batch: readonly Mutation[]): Promise<void>;
   scan(from: LeafPlace | undefined, recordsMax: number): Promise<ScanPage>;
-  /** A byte of the key's record turns over. */
+  /** Corrupts one byte of the key's record. */
   damage(ref: KeyRef): Promise<void>;
   cleanup(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** The scan's contract, bound to the real store and to the disk of the simulator. */
+/** Runs the scan contract against the real store and the simulator's disk. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

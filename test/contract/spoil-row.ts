@@ -1,4 +1,4 @@
-/** Turns a bit of one row's value over, or takes the row away, under a store that is closed. */
+/** Flips a bit in one row's value, or deletes the row. The store must be closed. */
 import { ClassicLevel } from 'classic-level';
 
 const BUFFERS = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;

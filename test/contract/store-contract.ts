@@ -1,4 +1,4 @@
-/** The duties of every implementation of the Store port. */
+/** The contract of every implementation of the Store port. */
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import fc from 'fast-check';
@@ -94,7 +94,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.ok(names.includes('ab') && names.includes('abc'));
     });
 
-    it('answers summaries as they were given', async () => {
+    it('returns summaries as they were committed', async () => {
       const mutation = objectMutation(keyRef('rows', 'k'), 'v', { live: 0, siblings: 1 });
       await store.commit([mutation]);
       const [row] = await store.list({ ...ALL, bucket: 'rows' });
@@ -170,7 +170,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(15)]]);
     });
 
-    it('AE-1 makes a leaf anew from what is there', async () => {
+    it('AE-1 recomputes a leaf from the stored records', async () => {
       const [a, b] = ['a', 'b'].map((key) => keyRef('recount', key, { partition: 9, leaf: 5 })) as [KeyRef, KeyRef];
       const wrong = { leafDelta: new Uint8Array(8).fill(77) };
       await store.commit([objectMutation(a, 'v', { hash: new Uint8Array(8).fill(1) }, wrong)]);
@@ -240,7 +240,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       );
     });
 
-    it('RP-3 tells whether a key is hinted, for whomever', async () => {
+    it('RP-3 reports whether a key has a hint for any target', async () => {
       const [ref, other] = [keyRef('hinted', 'k'), keyRef('hinted', 'k2')];
       await store.commit([hint('first', other, 'v'), hint('second', ref, 'v')]);
       assert.deepEqual([await store.isHinted(ref), await store.isHinted(keyRef('hinted', 'k3'))], [true, false]);
@@ -337,7 +337,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual([bytesFor('peer5'), bytesFor('peer6')], [undefined, undefined]);
     });
 
-    it('decides over a hint within one batch', async () => {
+    it('applies a hint and its removal in one batch', async () => {
       const ref = keyRef('hint', 'batch');
       await store.commit([hint('peer3', ref, 'a'), { kind: 'hint-done', target: 'peer3', ref, object: bytesOf('a') }]);
       assert.equal(store.counts().hints.get('peer3'), undefined);
@@ -394,7 +394,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       );
     });
 
-    it('places versions that another device saw replaced by their time', async () => {
+    it('orders transferred versions by the time they were replaced', async () => {
       const ref = keyRef('history', 'moved');
       for (const number of [3, 5]) await store.commit([version(ref, number, { keptAt: number * 100 })]);
       const moved = (number: number) => version(ref, number).added.map((added) => ({ ...added, keptAt: number * 100 }));
@@ -441,7 +441,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       );
     });
 
-    it('names the writes of earlier versions', async () => {
+    it('returns the dots of earlier versions', async () => {
       const [ref, other] = [keyRef('dots', 'k'), keyRef('dots', 'none')];
       const batches = [version(ref, 7), version(ref, 9)];
       for (const batch of batches) await store.commit([batch]);
@@ -451,7 +451,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       ]);
     });
 
-    it('keeps named facts', async () => {
+    it('stores and deletes metadata rows', async () => {
       await store.commit([
         { kind: 'meta', name: 'a/1', bytes: bytesOf('x') },
         { kind: 'meta', name: 'a/2', bytes: bytesOf('y') },
@@ -461,7 +461,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(await store.meta('a/'), [{ name: 'a/2', bytes: bytesOf('y') }]);
     });
 
-    it('ST-4 keeps counts over a clean end, with a new actor', async () => {
+    it('ST-4 keeps counts across a clean restart, with a new actor', async () => {
       await Promise.all([store.leaseDots(5000), store.leaseDots(10)]);
       const { identity } = store;
       const counts = store.counts();

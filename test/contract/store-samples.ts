@@ -43,7 +43,7 @@ interface VersionOptions extends Partial<Retention> {
   readonly sibling?: Uint8Array | undefined;
 }
 
-/** The counter-th version of its key, replaced at `keptAt`. */
+/** A mutation that adds version number `counter` to the key's history, replaced at `keptAt`. */
 export const version = (
   ref: KeyRef,
   counter: number,

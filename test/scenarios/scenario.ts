@@ -1,36 +1,36 @@
 /**
- * Stories that a person can read, played by the simulator. A file is a list of
+ * Plays human-readable scenarios in the simulator. A file is a list of blocks, separated by empty lines:
  *
- *     # a comment, kept
+ *     # a comment, which is preserved
  *     command
  *     ----
- *     what it answers
+ *     expected output
  *
- * with an empty line between. Commands:
+ * Commands:
  *
  *     team 5 n=3 w=quorum                members ada, ben, cleo, dan, eve, all up and connected
- *     bucket notes n=2 strict lww        settings, after the team and before anything else
- *     put ada cart milk [seen=x] [as=y]  a write, with the context kept as x; its own is kept as y
- *     delete ada cart seen=x             [w=…] [id=…] [strict] go with put and delete
- *     get ada cart [as=x] [r=…] [base]   siblings, what they come from, and the context kept as x
- *     history ada cart [as=x]            earlier versions, newest first, and the context kept as x
- *     export ada cart as=x               a backup of the key, kept as x
- *     import ada cart from=x [edit=y] [dry]   with edit, as if somebody had changed its values to y
+ *     bucket notes n=2 strict lww        bucket settings; must directly follow the team
+ *     put ada cart milk [seen=x] [as=y]  writes with the context saved as x; saves the new one as y
+ *     delete ada cart seen=x             put and delete also take [w=…] [id=…] [strict]
+ *     get ada cart [as=x] [r=…] [base]   prints the siblings and their base; saves the context as x
+ *     history ada cart [as=x]            prints earlier versions, newest first; saves the context as x
+ *     export ada cart as=x               saves a backup of the key as x
+ *     import ada cart from=x [edit=y] [dry]   imports x; edit first changes its values to y
  *     interleave 50 ada ben cart         two clients write in turn, each with its own last context
- *     crash ben                          any fault of `test/sim/step.ts`; [for=seconds] [amount=…]
- *     start ben | disk-ok ben | heal     undo one, undo all
- *     join fay                           a member joins
- *     leave ada [force]                  hands over and goes
- *     remove ada ben                     ada takes ben out of the team
- *     members ada                        what ada says of each member
- *     wait 30                            seconds
- *     show cart                          what is on each disk, hints included
- *     clocks cart                        the causal context on each disk
- *     at 1.5 put …                       the same at a time of its own; nobody waits for the answer
- *     judge                              plays to the end, heals all, and says which invariant broke
+ *     crash ben                          any fault of `test/sim/fault-kinds.ts`; [for=seconds] [amount=…]
+ *     start ben | disk-ok ben | heal     undoes one fault, or all
+ *     join fay                           adds a member
+ *     leave ada [force]                  ada hands off her data and leaves
+ *     remove ada ben                     ada removes ben from the team
+ *     members ada                        prints ada's view of each member
+ *     wait 30                            advances time, in seconds
+ *     show cart                          prints the key on each disk, including hints
+ *     clocks cart                        prints the causal context on each disk
+ *     at 1.5 put …                       schedules a command, without waiting for its reply
+ *     judge                              runs to the end, heals all faults and prints any violation
  *
- * `team … seed=` is how a failing run is printed (`test/sim/shrink.ts`): nothing is waited for, and
- * times count from the start. What needs no team is in `tables.ts`.
+ * A failing run is printed with `team … seed=` (`test/sim/shrink.ts`). In that form the team gets no time to settle,
+ * and times count from the start. Commands that need no team are in `tables.ts`.
  */
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
 import type { Command, ExportOutcome, Outcome } from '../../p2p/kernel/commands.ts';
@@ -47,7 +47,7 @@ import { Tables } from './tables.ts';
 const BUCKET = 'notes';
 const SETTLE_MS = 5_000;
 
-/** The file again, with the answers as they are now. */
+/** Plays a scenario and returns its text with the actual outputs. */
 export function playScenario(text: string): string {
   const player = new Player();
   const blocks = text.trim().split(/\n{2,}/);
@@ -122,7 +122,7 @@ class Player {
     }
   }
 
-  /** It starts when something is first asked of it. */
+  /** The team starts on first use. */
   get #team(): Run {
     if (this.#run !== undefined) return this.#run;
     if (this.#options === undefined) throw new Error('a scenario starts with a team');

@@ -1,4 +1,4 @@
-/** Every `*.scenario` answers what it says. UPDATE=1 writes the answers anew: read the difference. */
+/** Checks that every `*.scenario` produces its recorded output. UPDATE=1 rewrites the outputs; review the diff. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,13 +1,12 @@
 /**
- * The commands of a scenario that need no team, only the arithmetic of the ring, of gossip and of
- * Merkle trees:
+ * Scenario commands that need no team, only the arithmetic of the ring, gossip and Merkle trees:
  *
- *     ring A=50,130 B=80,190              members and their tokens
- *     list 120 [n=3]                      the virtual nodes that a position's copies go to
- *     heartbeats A=42 B=39                what is known of each member
- *     hear A=43 B=38                      what somebody else knows
- *     tree left A=1 B=1 C=2               keys of one partition, each with its version
- *     compare left right                  root, leaves, keys: only what differs is looked into
+ *     ring A=50,130 B=80,190              defines members and their tokens
+ *     list 120 [n=3]                      prints the virtual nodes that hold a position's copies
+ *     heartbeats A=42 B=39                sets the known heartbeat of each member
+ *     hear A=43 B=38                      merges heartbeats received from a peer
+ *     tree left A=1 B=1 C=2               defines the keys of one partition, each with its version
+ *     compare left right                  compares root, leaves and keys, descending only where they differ
  */
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
@@ -33,7 +32,7 @@ export class Tables {
   readonly #heartbeats = new Heartbeats();
   readonly #trees = new Map<string, readonly TreeRow[]>();
 
-  /** @returns `undefined` for a command that is none of these. */
+  /** @returns `undefined` if the command is not one of these. */
   play({ plain, named }: Words): string | undefined {
     const [verb, ...rest] = plain;
     switch (verb) {

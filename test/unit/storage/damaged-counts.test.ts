@@ -1,4 +1,4 @@
-/** Counts stay right where a damaged row is written anew, or goes. */
+/** Counts stay correct when a damaged row is rewritten or deleted. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,7 @@ const KEY = objectMutation(REF, 'v');
 const CONFLICT = objectMutation(REF, 'v|w', { live: 2, siblings: 2 });
 const DELETION = objectMutation(REF, '', { live: 0 }, { keysDelta: 0 });
 
-/** A store with `batch`, of which these rows were damaged since. */
+/** Opens a store that contains `batch`, with the given rows corrupted. */
 async function spoilt(batch: readonly Mutation[], rows: readonly Buffer[]): Promise<Store> {
   const root = await mkdtemp(join(tmpdir(), 'ringleaf-counts-'));
   roots.push(root);
@@ -44,7 +44,7 @@ describe('a damaged record', () => {
     next,
   ];
 
-  it('ST-30 that is written anew counts once, as it is then', async () => {
+  it('ST-30 counts once, in its new state, when rewritten', async () => {
     for (const [before, next, expected] of [
       [KEY, KEY, [1, 0]],
       [KEY, CONFLICT, [1, 1]],
@@ -60,20 +60,20 @@ describe('a damaged record', () => {
     }
   });
 
-  it('ST-30 with damaged rows still counted as key and conflict', async () => {
+  it('ST-30 counts as one key and one conflict despite damaged index rows', async () => {
     const store = await spoilt([CONFLICT], [objectKey(REF), indexKey(REF.id), conflictKey(REF.id)]);
     await store.commit(replacing(REF, CONFLICT));
     assert.deepEqual(await counts(store), [1, 1]);
   });
 
-  it('ST-30 that is only feared counted as nothing', async () => {
+  it('ST-30 that never existed subtracts nothing from the counts', async () => {
     const other = keyRef('counted', 'other');
     const store = await spoilt([KEY], []);
     await store.commit(replacing(other, objectMutation(other, 'v')));
     assert.deepEqual(await counts(store), [2, 0]);
   });
 
-  it('ST-30 that is dropped is counted no more', async () => {
+  it('ST-30 is not counted once dropped', async () => {
     const store = await spoilt([CONFLICT], [objectKey(REF)]);
     await store.commit(replacing(REF, { kind: 'drop', ref: REF, leafDelta: new Uint8Array(8), keysDelta: 0 }));
     assert.deepEqual(await counts(store), [0, 0]);
@@ -85,19 +85,19 @@ const HINTS = { target: 'ben', afterId: undefined, limit: 10, bytesMax: 1_000 } 
 describe('a damaged hint', () => {
   const other = keyRef('counted', 'other');
 
-  it('ST-31 that a later one replaces counts once, by its bytes', async () => {
+  it('ST-31 counts once, at its new size, when replaced', async () => {
     const store = await spoilt([hint('ben', REF, 'first'), hint('ben', other, 'x')], [hintKey('ben', REF.id)]);
     await store.commit([hint('ben', REF, 'the second')]);
     assert.deepEqual(await counts(store), [2, 11]);
   });
 
-  it('ST-31 that is done with goes, as nobody could use it', async () => {
+  it('ST-31 is removed by any delivery, since it is unusable', async () => {
     const store = await spoilt([hint('ben', REF, 'first'), hint('ben', other, 'x')], [hintKey('ben', REF.id)]);
     await store.commit([{ kind: 'hint-done', target: 'ben', ref: REF, object: bytesOf('another') }]);
     assert.deepEqual(await counts(store), [1, 1]);
   });
 
-  it('ST-31 that is replaced and done at once counts no more', async () => {
+  it('ST-31 is not counted if replaced and delivered in one batch', async () => {
     const store = await spoilt([hint('ben', REF, 'first'), hint('ben', other, 'x')], [hintKey('ben', REF.id)]);
     const done: Mutation = { kind: 'hint-done', target: 'ben', ref: REF, object: bytesOf('again') };
     await store.commit([hint('ben', REF, 'again'), done, done]);

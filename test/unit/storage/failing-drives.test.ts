@@ -1,4 +1,4 @@
-/** Sectors that the disk cannot read, a folder whose manifest is gone, and drives that keep writes in their cache. */
+/** Unreadable sectors, a missing manifest, and drives that cache writes. */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ async function withSample(use: (sample: Sample) => Promise<void>): Promise<void>
   }
 }
 
-/** A disk that does not give the first sector of a file, whatever the file is called later. */
+/** A reader that fails on the first sector of a file, even if the file is renamed. */
 function badSector(path: string): ReadAt {
   const { ino } = statSync(path);
   return async (file, into, offset) => {
@@ -29,7 +29,7 @@ function badSector(path: string): ReadAt {
   };
 }
 
-test('ST-125 a table with unreadable parts is replaced by its rest', () =>
+test('ST-125 a partly unreadable table is replaced by its readable parts', () =>
   withSample(async ({ dir, name, bytes }) => {
     const path = join(dir, name);
     const [before, read] = [statSync(path).ino, badSector(path)];
@@ -49,7 +49,7 @@ test('ST-125 a table with unreadable parts is replaced by its rest', () =>
     await store.close();
   }));
 
-test('ST-126 after an unclean end all tables are read before LevelDB', () =>
+test('ST-126 after a crash, all tables are checked before LevelDB opens', () =>
   withSample(async ({ dir, name }) => {
     const store = await openStore({ dir });
     await store.commit(REFS.map((ref, index) => put(ref, index, 0)));
@@ -67,7 +67,7 @@ test('ST-126 after an unclean end all tables are read before LevelDB', () =>
     await first.beforeOpening();
     assert.deepEqual(first.warnings, []);
     first.closed();
-    // The turn of the bad table passes with a good reader, and that run is cut short.
+    // The bad table's turn passes with a working reader, and that run ends without a clean close.
     const skipped = new TableChecks(dir, 1);
     await skipped.beforeOpening();
     const afterwards = checks();
@@ -94,7 +94,7 @@ test('ST-127 a missing manifest sets the folder aside in any language', () =>
     await store.close();
   }));
 
-test('ST-128 a write is answered once the drive emptied its cache', () =>
+test('ST-128 a write is acknowledged only after the drive flushed its cache', () =>
   withSample(async ({ dir }) => {
     let [flushes, isBroken] = [0, false];
     const flush = async (folder: string) => {

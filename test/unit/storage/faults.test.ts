@@ -1,4 +1,4 @@
-/** Effects of disks, kills and copies on a store. */
+/** How a store copes with disk faults, killed processes and copied folders. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -27,7 +27,7 @@ async function freshDir(): Promise<string> {
 
 const KEYS = 300;
 const refs = Array.from({ length: KEYS }, (_, index) => keyRef('faults', `key-${index}`));
-/** Incompressible enough that blocks hold plain bytes, and different for each key. */
+/** A distinct value for each key, incompressible enough that blocks are stored uncompressed. */
 const valueOf = (index: number) => Uint8Array.from({ length: 200 }, (_, at) => (index * 7919 + at * at * 31) & 0xff);
 
 async function fill(dir: string): Promise<void> {
@@ -36,8 +36,8 @@ async function fill(dir: string): Promise<void> {
   await store.close();
 }
 
-describe('what an earlier release has written', () => {
-  it('HH-6 is measured once if it lacks its hints’ size', async () => {
+describe('a store written by an earlier release', () => {
+  it('HH-6 has its hint sizes computed once if they are missing', async () => {
     const dir = await freshDir();
     const before = await openStore({ dir });
     await before.commit([
@@ -77,7 +77,7 @@ describe('what an earlier release has written', () => {
   });
 });
 
-/** Damage is said, never served and never taken for absence. */
+/** Damage must be reported as an error, never served or mistaken for absence. */
 async function readUnlessDamaged(store: Store, ref: KeyRef): Promise<Uint8Array | undefined> {
   try {
     return await store.read(ref);
@@ -87,7 +87,10 @@ async function readUnlessDamaged(store: Store, ref: KeyRef): Promise<Uint8Array 
   }
 }
 
-/** Every read is right, or said to be damaged, or absent. @returns how many were not right, and what the opening said. */
+/**
+ * Asserts that every record is correct, reported as damaged, or absent. @returns The failure counts and the warnings
+ * from opening.
+ */
 async function checkAll(dir: string): Promise<{ absent: number; corrupt: number; warnings: readonly string[] }> {
   const store = await openStore({ dir });
   let absent = 0;
@@ -252,7 +255,7 @@ describe('actors', () => {
       const store = await openStore({ dir });
       actors.add(store.identity.actor);
       await store.close();
-      // A clone of the whole disk cannot be told from its original: not even the marker differs.
+      // A clone of the whole disk is indistinguishable from the original, including its marker file.
       if (opening % 2 === 0)
         for (const name of await readdir(backup))
           if (name !== 'ringleaf-store') await cp(join(backup, name), join(dir, name));
@@ -282,7 +285,7 @@ describe('actors', () => {
     await restored.close();
   });
 
-  it('ST-4 touching or moving files makes no copy of a folder', async () => {
+  it('ST-4 a touched or moved folder is not mistaken for a copy', async () => {
     const dir = await freshDir();
     await fill(dir);
     const moved = `${dir}-moved`;
@@ -330,7 +333,7 @@ describe('actors', () => {
     }
   });
 
-  it('ST-4 a crash between the steps of opening makes no copy', async () => {
+  it('ST-4 a crash during opening is not mistaken for a copy', async () => {
     const dir = await freshDir();
     await fill(dir);
     await link(join(dir, 'ringleaf-store'), join(dir, 'former'));
@@ -338,7 +341,7 @@ describe('actors', () => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     for await (const line of createInterface({ input: child.stdout })) if (line !== '') child.kill('SIGKILL');
-    // The process ended before the next file was in its place: the database knows of it.
+    // Simulate a crash after the database recorded the new marker file but before that file was moved into place.
     await rename(join(dir, 'former'), join(dir, 'ringleaf-store'));
     const store = await openStore({ dir });
     assert.deepEqual([store.identity.restoredAt, store.identity.boots], [0, 3]);

@@ -1,4 +1,6 @@
-/** A part of a table is taken out, and compactions leave nothing of it: its records stay damaged. */
+/**
+ * Records in a discarded part of a table are still reported as damaged after compactions have removed all trace of it.
+ */
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +21,7 @@ after(() => roots.forEach((root) => rmSync(root, { recursive: true, force: true 
 const laterHash = (index: number) => hashOf(index + KEYS);
 const leafDelta = (index: number) => hashOf(index).map((byte, at) => byte ^ (laterHash(index)[at] ?? 0));
 
-/** Every record was changed since the first table. @returns the store's folder, and the table with the changes. */
+/** Overwrites every record of the sample. @returns The store's folder and the table with the new values. */
 async function changedSince(): Promise<{
   readonly dir: string;
   readonly name: string;
@@ -39,7 +41,7 @@ async function changedSince(): Promise<{
     ),
   );
   await store.close();
-  // The next opening makes a table of the log.
+  // Reopening turns the log into a table.
   await (await openStore({ dir })).close();
   const [name] = tablesOf(dir).filter((one) => one !== first);
   assert.ok(name !== undefined);

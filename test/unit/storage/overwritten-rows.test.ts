@@ -37,7 +37,7 @@ test('ST-120 an overwrite survives compactions during open lists', async () => {
   await put('z5', 1, 1);
   await database.flush();
   await put('k', 1, 5);
-  // A list that goes on for as long as the test likes: the same row over and over.
+  // Keep a list open for as long as needed by returning the same row repeatedly.
   let isOver = false;
   let rows = 0;
   const iteratorOf = level.iterator.bind(level) as unknown as (options: object) => Iterator<Level, Buffer, Buffer>;
@@ -63,14 +63,14 @@ test('ST-120 an overwrite survives compactions during open lists', async () => {
   assert.ok(!isOver && rows > 1);
   isOver = true;
   await list;
-  // LevelDB goes on by itself; this waits for it.
+  // Wait for LevelDB's background compaction.
   await database.compactRange(key('b'), key('b'));
   assert.equal(database.get(key('k'))?.[0], 2);
   await database.close();
   rmSync(dir, { recursive: true });
 });
 
-test('ST-124 a list that writes cut off shows every row once', async () => {
+test('ST-124 a list interrupted by writes shows every row once', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-cut-off-'));
   const level = createLevel(dir);
   await level.open();
@@ -92,13 +92,13 @@ test('ST-124 a list that writes cut off shows every row once', async () => {
 });
 
 const K = keyRef('b', 'k');
-/** Behind the checksum and the hash. */
+/** Offset of the test's version byte, after the checksum and the hash. */
 const TURN_AT = 13;
 
 /**
- * A store as earlier releases wrote it, while a list was open: two states of K are in neighbouring tables.
- * Rows of other families stand around it, so that nothing but K is in both.
- * @param isDown The table with the newer one has gone down a level.
+ * Creates a store as earlier releases could write it while a list was open: two states of K lie in adjacent tables.
+ * Filler rows of other key families ensure that only K is in both.
+ * @param isDown Whether the table with the newer state has moved down a level.
  */
 async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
   const level = createLevel(dir);
@@ -130,7 +130,7 @@ async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
   await flush();
   await level.compactRange(Buffer.from('a'), Buffer.from(isDown ? 'a' : 'z9'));
   await list.close();
-  // LevelDB takes the table down by itself.
+  // LevelDB moves the table down in the background.
   await soon(() =>
     Promise.resolve(level.getSync(objectKey(K))?.[TURN_AT]).then((turnRead) => assert.equal(turnRead, isDown ? 1 : 2)),
   );
@@ -147,7 +147,7 @@ async function withSplitRow(isDown: boolean, use: (dir: string) => Promise<void>
 
 const turnOf = async (store: Store): Promise<number | undefined> => (await store.read(K))?.[0];
 
-test('ST-121 a row that an earlier release split is written anew', () =>
+test('ST-121 a row that an earlier release split is rewritten', () =>
   withSplitRow(false, async (dir) => {
     const level = createLevel(dir);
     await level.open();

@@ -1,4 +1,4 @@
-/** The cost of a page of a list for the store itself: rows that LevelDB hands out, counted at its iterators. */
+/** The store's cost for one list page, measured as the rows that LevelDB's iterators return. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -54,7 +54,7 @@ async function storeOf(count: number): Promise<Counted> {
   return { store, rows };
 }
 
-test('CQ-2 CQ-6 the store reads a page’s rows, whatever the size', async () => {
+test('CQ-2 CQ-6 the store reads only a page’s rows, whatever its size', async () => {
   const list = { bucket: 'notes', prefix: '', after: undefined, limit: 21, conflictsOnly: false } as const;
   for (const count of [1_000, 50_000]) {
     const { store, rows } = await storeOf(count);

@@ -1,4 +1,4 @@
-/** Effects of a disk that refuses writes, or reads, on a store. */
+/** How a store copes with a disk that rejects writes or reads. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** A scan meets damage that only real files can have: index rows, rows of the tree, unreadable blocks. */
+/** Scans with damage that only real files can have: corrupt index rows, corrupt tree rows and unreadable blocks. */
 import assert from 'node:assert/strict';
 import { cp, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,9 @@ const refs = Array.from({ length: KEYS }, (_, index) =>
 );
 const hashOf = (index: number) => new Uint8Array(8).map((_, at) => (index * 31 + at * 17 + 1) & 0xff);
 
-/** Values that compress well, so that blocks on disk are compressed, and a flipped byte may spoil a whole one. */
+/**
+ * Fills a store with compressible values, so that blocks are compressed and one flipped byte can ruin a whole block.
+ */
 async function fill(): Promise<string> {
   const root = await mkdtemp(join(tmpdir(), 'ringleaf-scan-'));
   roots.push(root);
@@ -59,7 +61,7 @@ async function scanAll(store: Store): Promise<Omit<ScanPage, 'next'>> {
 }
 
 describe('scan of real files', () => {
-  it('ST-10 tells records with damaged index, conflict or tree rows', async () => {
+  it('ST-10 reports records with damaged index, conflict or tree rows', async () => {
     const dir = await fill();
     const [one, two, three] = refs.slice(7) as [KeyRef, KeyRef, KeyRef];
     await spoilRow(dir, indexKey(one.id));
@@ -116,7 +118,7 @@ describe('scan of real files', () => {
       await cp(source, dir, { recursive: true });
       const bytes = Buffer.from(sound);
       const at = Math.floor((bytes.length - 200) * (step / STEPS));
-      // One wrong byte alone would be put right (ST-12).
+      // A single wrong byte would be corrected (ST-12).
       for (const wrong of [at, at + 9]) bytes[wrong] = (bytes[wrong] ?? 0) ^ 0x10;
       await writeFile(join(dir, name), bytes);
       await withStore(dir, async (store) => {

@@ -1,4 +1,4 @@
-/** Keys with siblings that nobody has merged, as a replica hands them to its store. */
+/** Keys with unmerged siblings, as a replica passes them to its store. */
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
 import { clockHash, encodeObject, HASH_BYTES } from '../../../p2p/causality/object-codec.ts';
@@ -7,12 +7,12 @@ import type { Mutation } from '../../../p2p/ports.ts';
 import { summarize } from '../../../p2p/replica/object-summary.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 
-/** Each value is different, and nothing that a table could compress. */
+/** A distinct, incompressible value for each counter. */
 export function valueOf(counter: number, length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, at) => (Math.imul(counter * 7919 + at, 2_654_435_761) >>> 24) & 0xff);
 }
 
-/** One more write that has seen `seen` of the key. */
+/** Adds a write with the context `seen`. */
 export function writeTo(
   object: KeyObject,
   counter: number,
@@ -29,7 +29,7 @@ export function writeTo(
   return write(object, seen, sibling).object;
 }
 
-/** @param was What the store has of the key. */
+/** @param was The object that the store currently has for the key. */
 export function siblingsMutation(
   ref: KeyRef,
   was: KeyObject,

@@ -25,17 +25,17 @@ async function groupsOf(commits: readonly Named[]): Promise<readonly string[]> {
   return groups;
 }
 
-test("FI-19 a person's write passes parts that wait for the disk", async () => {
+test("FI-19 a user's write overtakes queued file parts", async () => {
   const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), part('p4'), part('p5'), write('w2')]);
   assert.deepEqual(groups, ['p1 p2 w1 w2', 'p3 p4', 'p5']);
 });
 
-test('FI-19 whatever may speak of earlier writes passes none', async () => {
+test('FI-19 a commit that may depend on earlier writes overtakes none', async () => {
   const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), other('o1'), write('w2')]);
   assert.deepEqual(groups, ['p1 p2 p3 w1 o1 w2']);
 });
 
-test('FI-19 a commit about no key costs a write no more syncs', async () => {
+test('FI-19 a commit without keys adds no syncs to a write', async () => {
   const parts = Array.from({ length: 8 }, (_, index) => part(`p${index}`));
   assert.deepEqual(await groupsOf([...parts, other('o'), write('w')]), ['p0 p1 p2 p3 p4 p5 p6 p7 o w']);
   assert.deepEqual(await groupsOf([...parts.slice(0, 2), other('o'), ...parts.slice(2), write('w')]), [

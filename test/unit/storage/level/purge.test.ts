@@ -1,4 +1,4 @@
-/** ST-14: of a purged key no table has anything but what it is now, so no damage brings the rest back. */
+/** ST-14: after a purge, the tables hold only the current state of a key, so damage cannot revive an older one. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, renameSync, rmSync } from 'node:fs';
@@ -33,7 +33,7 @@ async function open({ dir }: Sample): Promise<Opened> {
   return { store, level: level ?? assert.fail() };
 }
 
-/** For each row in the tables, bytes of its states, 0 for its end. */
+/** For each row in the tables, the size of each stored state; 0 for a tombstone. */
 function allStates({ dir }: Sample): ReadonlyMap<string, readonly number[]> {
   const states = new Map<string, number[]>();
   for (const name of tablesOf(dir)) {
@@ -129,7 +129,7 @@ test('ST-14 dropped keys and delivered hints are in no table', () =>
     await store.close();
   }));
 
-/** Damages the block that holds the end of the key, and shows what is read of it once a compaction has passed. */
+/** Damages the block with the key's tombstone, and returns what a read gives after a compaction. */
 async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
   const end = objectKey(REF);
   const hasEnd = (name: string): boolean => {
@@ -168,7 +168,7 @@ for (const isPurged of [false, true]) {
       await (await open(sample)).store.close();
       const found = await afterDamage(sample);
       const text = found && Buffer.from(found).toString();
-      // A state that was the last one before the purge may come back: here it stands for a deletion.
+      // The last state before the purge may reappear; in this test it represents a deletion.
       if (isPurged) assert.ok(text === undefined || text.startsWith('1000 '), text);
       else assert.match(text ?? 'nothing', /^5 /);
     }),

@@ -1,4 +1,4 @@
-/** HH-20 to HH-22: counters that are lost are not known, which is not none. */
+/** HH-20 to HH-22: lost counters are treated as unknown, not as zero. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ async function freshDir(): Promise<string> {
   return join(root, 'store');
 }
 
-/** The row of counters becomes this one, or is lost. */
+/** Overwrites the counters row, or deletes it if `counters` is `undefined`. */
 async function setCounters(dir: string, counters: object | undefined): Promise<void> {
   const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
   if (counters === undefined) await level.del(COUNTERS, { sync: true });
@@ -46,7 +46,9 @@ const done = (target: string, index: number, text: string): Mutation => ({
   object: bytesOf(text),
 });
 
-/** Keys with hints for ben, some for cleo, and every third a conflict. */
+/**
+ * Creates a store in which every key has a hint for ben, every fifth has one for cleo, and every third is a conflict.
+ */
 async function filled(count: number): Promise<string> {
   const dir = await freshDir();
   const store = await openStore({ dir });
@@ -123,7 +125,7 @@ test('HH-20 changes count once while a large store is counted', async () => {
     [],
     'what is handed over is gone',
   );
-  // Some changes fall before, some behind the place that the count has reached.
+  // Some changes fall before the position that the recount has reached, and some after it.
   for (let index = 0; index < count; index += 7) {
     await store.commit([
       done('ben', index, 'for ben'),
@@ -161,7 +163,7 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
   const cut = await openStore({ dir });
   assert.equal(await cut.isHinted(refOf(9)), true);
   await cut.commit([hint('dan', refOf(0), 'd')]);
-  // From here on it is forgotten that something was lost.
+  // Starting a scan clears the `hasLost` flag.
   await cut.scan(undefined, 1);
   await cut.close();
   const store = await openStore({ dir });
@@ -232,7 +234,7 @@ test('ST-110 conflicts in many buckets survive a restart', async () => {
   await store.close();
 });
 
-test('FI-7 file parts no longer count as keys', async () => {
+test('FI-7 file parts do not count as keys', async () => {
   const dir = await freshDir();
   const before = await openStore({ dir });
   await before.commit([

@@ -1,4 +1,4 @@
-/** A store that LevelDB cannot open is made anew from its own files: nobody else may have its records. */
+/** A store that LevelDB cannot open is rebuilt from its own files, because it may hold the only copy of its records. */
 import assert from 'node:assert/strict';
 import fs, {
   cpSync,
@@ -28,7 +28,7 @@ const KEYS = 40;
 const REFS = Array.from({ length: KEYS }, (_, index) => keyRef('notes', `k${index}`, { first: index }));
 const [FIRST = assert.fail()] = REFS;
 
-/** Each record has an older state in a table, and its latest one in the log. */
+/** Creates a store in which each record has an older state in a table and its latest state in the log. */
 async function filled(name: string): Promise<string> {
   const dir = join(root, name, 'store');
   mkdirSync(join(root, name));
@@ -112,7 +112,7 @@ for (const [index, [what, damage]] of Object.entries(DAMAGES).entries()) {
   });
 }
 
-test('ST-134 a mending that was cut short begins again', async () => {
+test('ST-134 an interrupted repair starts again', async () => {
   const dir = await filled('cut-short');
   rmSync(join(dir, 'CURRENT'));
   const failing = (path: string) => {
@@ -124,7 +124,7 @@ test('ST-134 a mending that was cut short begins again', async () => {
   };
   await assert.rejects(openStore({ dir, createLevel: failing }), /No space left/);
   assert.ok(!existsSync(`${dir}.damaged-1`), 'the store keeps its place');
-  // What a killed process leaves.
+  // The leftovers of a killed process.
   mkdirSync(`${dir}.mending/new`, { recursive: true });
   writeFileSync(`${dir}.mending/new/000005.log`, 'half');
   const store = await openStore({ dir });
@@ -144,12 +144,12 @@ test('ST-134 a new store takes its place after a crash', async () => {
   await store.close();
 });
 
-test('ST-134 a mending that ended before the swap is told of', async (context) => {
+test('ST-134 a repair that was killed during the swap is still reported', async (context) => {
   const dir = await filled('killed');
   rmSync(join(dir, 'CURRENT'));
   const left = join(root, 'left');
   const { renameSync: rename } = fs;
-  // Copies what a process leaves that is killed when only the damaged store has moved.
+  // Snapshot the folders as a kill would leave them after only the damaged store has been moved.
   const moved = context.mock.method(fs, 'renameSync', (from: string, to: string) => {
     rename(from, to);
     if (from === dir) cpSync(join(root, 'killed'), left, { recursive: true });
@@ -187,7 +187,7 @@ test('ST-134 a new store that cannot take its place yet is kept', async (context
   await store.close();
 });
 
-test('ST-134 a second process is refused while a store is mended', async () => {
+test('ST-134 a second process is refused while a store is repaired', async () => {
   const dir = await filled('twice');
   rmSync(join(dir, 'CURRENT'));
   const lock = createLevel(`${dir}.mending/lock`);
@@ -200,7 +200,7 @@ test('ST-134 a second process is refused while a store is mended', async () => {
   await store.close();
 });
 
-test('ST-133 a damaged block takes nothing but its rows along', async () => {
+test('ST-133 a damaged block loses only its own rows', async () => {
   const dir = await filled('block');
   const [table = assert.fail()] = readdirSync(dir)
     .filter((name) => name.endsWith('.ldb'))
@@ -219,7 +219,7 @@ test('ST-133 a damaged block takes nothing but its rows along', async () => {
   );
 });
 
-test('ST-136 what is noted in the folder stays with the records', async () => {
+test('ST-136 the folder’s ringleaf.json stays with the records', async () => {
   const note = '{"team":"Orchard"}';
   const noted = await filled('noted');
   rmSync(join(noted, 'CURRENT'));
@@ -238,7 +238,7 @@ test('ST-136 what is noted in the folder stays with the records', async () => {
   }
 });
 
-test('ST-133 a store with nothing but records for others keeps them', async () => {
+test('ST-133 a store that holds only hints keeps them', async () => {
   const dir = join(root, 'hints');
   const before = await openStore({ dir });
   await before.commit([hint('away', FIRST, 'owed')]);

@@ -1,4 +1,4 @@
-/** Keys with so many siblings that the store keeps them in parts. */
+/** Keys with so many siblings that the store splits them into chunks. */
 import assert from 'node:assert/strict';
 import { cp, mkdtemp, readdir, rm, stat, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -40,7 +40,7 @@ interface Growth {
   readonly hintFor?: string;
 }
 
-/** Blind writes, one after another. @returns what the key holds then. */
+/** Makes `count` blind writes in sequence. @returns The resulting object. */
 async function grow(
   store: Store,
   count: number,
@@ -119,7 +119,7 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
               ? was.context
               : { upper: new Map(upper === 0 ? [] : [['AAAAAAAAAAA', upper]]), except: [] };
           const next = writeTo(was, counter, { length, seen });
-          // Several writes of one key may be in one group.
+          // Several writes to one key may share a group commit.
           commit([siblingsMutation(ref, was, next)]);
           model.set(ref, next);
         }
@@ -164,7 +164,7 @@ test('ST-131 a damaged part is reported, never served, and repaired', async () =
   );
   assert.deepEqual(await store.leafEntries(1, { first: 2, last: 2 }), []);
   assert.deepEqual(await store.scanPartition(1, undefined, 9), []);
-  // The replica does this with the copies of its neighbours.
+  // Repair the record as a replica does with its peers' copies.
   const mended = writeTo(object, 121);
   await store.commit([
     { kind: 'recount', partition: 1, leaf: 2, replaced: REF },
@@ -182,7 +182,7 @@ test('ST-131 a damaged part is reported, never served, and repaired', async () =
   await store.close();
 });
 
-test('ST-131 parts without their row go when the leaf is recounted', async () => {
+test('ST-131 orphaned parts are deleted when the leaf is recounted', async () => {
   const dir = await freshDir();
   let store = await openStore({ dir });
   await grow(store, 120);
@@ -242,7 +242,7 @@ test('ST-130 a torn log shows the last whole batch', async () => {
     object = await grow(store, 1, { from: object });
     states.push(object);
   }
-  // The files as they lie there when the process is killed.
+  // Copy the files as a killed process would leave them.
   for (const [index, size] of sizes.entries()) {
     const copy = await freshDir();
     await cp(dir, copy, { recursive: true });
@@ -298,7 +298,7 @@ test('ST-132 whole objects of earlier releases are read, then split', async () =
   assert.ok((await rowsOf(dir, 'p')).length > 0);
 });
 
-/** LevelDB, with the bytes of every key and value that is written. */
+/** Wraps LevelDB to count the bytes of every key and value written. */
 function counting(level: Level, count: (bytes: number) => void): Level {
   const begin = level.batch.bind(level);
   level.batch = (() => {

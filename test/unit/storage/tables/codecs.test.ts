@@ -5,7 +5,7 @@ import { crc32c, masked, unmasked, wrongBytes } from '../../../../storage/tables
 import { snappyDecode } from '../../../../storage/tables/snappy.ts';
 import { readVarint, varint } from '../../../../storage/tables/varint.ts';
 
-/** The definition, bit by bit. */
+/** The reference implementation, bit by bit. */
 function plainCrc(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {
@@ -31,7 +31,7 @@ describe('CRC-32C', () => {
     fc.assert(fc.property(fc.integer({ min: 0, max: 0xffffffff }), (crc) => assert.equal(unmasked(masked(crc)), crc)));
   });
 
-  it('tells a single wrong byte', () => {
+  it('locates a single wrong byte', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 1, maxLength: 5000 }),
@@ -51,7 +51,7 @@ describe('CRC-32C', () => {
 
 type Element = { readonly literal: Uint8Array } | { readonly back: number; readonly length: number };
 
-/** Writes what the elements say, and what it means, the simplest way. */
+/** A naive Snappy encoder. Returns the encoded elements and the bytes that they decode to. */
 function encode(elements: readonly Element[]): { readonly bytes: Uint8Array; readonly plain: number[] } {
   const [coded, plain]: [number[], number[]] = [[], []];
   for (const element of elements) {
@@ -92,7 +92,7 @@ describe('Snappy', () => {
     );
   });
 
-  it('takes anything, and no more room than it is given', () => {
+  it('accepts any input and never exceeds the size limit', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         assert.ok((snappyDecode(bytes, 5000)?.length ?? 0) <= 5000);
@@ -103,8 +103,8 @@ describe('Snappy', () => {
   });
 });
 
-describe('numbers of variable length', () => {
-  it('are read as written, and nothing behind their end', () => {
+describe('varints', () => {
+  it('round-trip, and are not read past their end', () => {
     fc.assert(
       fc.property(fc.maxSafeNat(), (value) =>
         assert.deepEqual(readVarint(varint(value), 0), { value, end: varint(value).length }),

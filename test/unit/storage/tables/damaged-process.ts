@@ -1,10 +1,10 @@
 /**
- * Lives with damaged stores: opens each, reads all there is in every way, compacts, writes, does it
- * again after a second opening. A process of its own, because what goes wrong here ends it.
+ * Exercises damaged stores: opens each one, reads everything in every way, compacts, writes, and repeats after
+ * reopening. It runs as a separate process, because a failure here aborts the process.
  *
  *     node damaged-process.ts DIR NAME VARIANTS unchecked?      VARIANTS = [[flips, length?] …]
  *
- * Prints the number of each variant before it, and after it what was lost, as JSON.
+ * Prints each variant's number before running it, and the losses as JSON afterwards.
  */
 import assert from 'node:assert/strict';
 import { cpSync, rmSync, writeSync } from 'node:fs';
@@ -18,7 +18,7 @@ const [source = '', name = '', variants = '[]'] = process.argv.slice(2);
 let level: Level | undefined;
 const open = (dir: string) => openStore({ dir, createLevel: (path) => (level = createLevel(path)) });
 
-/** Leaves that another member would see to differ from its own. */
+/** The leaves that differ from those of an undamaged replica. */
 async function differing(store: Store): Promise<ReadonlySet<string>> {
   const right = new Map<string, Uint8Array>();
   for (const [index, { partition, leaf }] of REFS.entries()) {
@@ -39,8 +39,8 @@ async function differing(store: Store): Promise<ReadonlySet<string>> {
 }
 
 /**
- * Every record is right, or is refused or absent. Then a scan tells of it or of its leaf, or the leaf
- * has gone with it, which an exchange sees. @returns the indexes of those that are not right.
+ * Asserts that each record is correct or that its loss is detectable: a scan reports the record or its leaf, or the
+ * leaf differs, which anti-entropy notices. @returns The indexes of the lost records.
  */
 async function readAll(store: Store): Promise<readonly number[]> {
   const damaged = new Set<string>();

@@ -1,4 +1,7 @@
-/** LevelDB with tables that were damaged and checked. Each life is in a process of its own: an abort is a failure here, and no end. */
+/**
+ * Runs LevelDB on damaged tables after they were checked. A child process is used, so that an abort fails the test
+ * instead of ending the test run.
+ */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
@@ -17,7 +20,7 @@ before(async () => {
 });
 after(() => rmSync(sample.root, { recursive: true, force: true }));
 
-/** Runs all and asserts that the process survived them. @returns what was lost, variant by variant. */
+/** Runs all variants and asserts that the process survives. @returns The losses of each variant. */
 function live(
   variants: readonly Variant[],
 ): readonly { readonly lost: readonly number[]; readonly warnings: readonly string[] }[] {
@@ -33,7 +36,7 @@ function live(
   return lines.map((line) => JSON.parse(line.slice(line.indexOf(' ') + 1)) as { lost: number[]; warnings: string[] });
 }
 
-/** Places all over a block and its trailer. */
+/** Offsets spread over a block and its trailer. */
 const places = ({ offset, size }: Handle, count: number): readonly number[] => [
   ...Array.from({ length: count }, (_, index) => offset + Math.floor((size * index) / count)),
   offset + size,

@@ -1,4 +1,4 @@
-/** The read-only reader against LevelDB itself. */
+/** Checks the read-only file reader against LevelDB. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

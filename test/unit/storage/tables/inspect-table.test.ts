@@ -1,4 +1,4 @@
-/** Each byte of a real table, wrong one at a time, and what is said and done about it. */
+/** Corrupts each byte of a real table in turn, and checks what is reported and repaired. */
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
@@ -19,7 +19,7 @@ describe('a check of a table', () => {
     assert.ok(layoutOf(sample.bytes).data.length >= 5, 'the table is too small to say anything');
   });
 
-  it('ST-12 puts any one wrong byte right, wherever it is', () => {
+  it('ST-12 corrects any single wrong byte', () => {
     const { bytes } = sample;
     const harmless: number[] = [];
     for (let at = 0; at < bytes.length; at += 1) {
@@ -42,7 +42,7 @@ describe('a check of a table', () => {
     );
   });
 
-  it('ST-12 takes no other footer that fits as well', () => {
+  it('ST-12 never repairs a footer into a different valid one', () => {
     const { bytes } = sample;
     const footer = bytes.length - FOOTER_BYTES;
     for (let at = footer; at < footer + 8; at += 1) {
@@ -54,7 +54,7 @@ describe('a check of a table', () => {
     }
   });
 
-  it('ST-12 takes out only the block with two wrong bytes', () => {
+  it('ST-12 discards only the block with two wrong bytes', () => {
     const { data } = layoutOf(sample.bytes);
     for (const { offset, size } of data) {
       const found = findings(
@@ -89,7 +89,7 @@ describe('a check of a table', () => {
     }
   });
 
-  it('a file that was cut short gets an end', () => {
+  it('repairs the end of a truncated file', () => {
     for (const length of [0, 1, 47, 2000, sample.bytes.length - 1]) {
       const [found, ...others] = findings(sample.bytes.subarray(0, length), sample.bytes.length);
       assert.deepEqual([found?.part, others.length], ['table', 0], `cut at ${length}`);
@@ -98,7 +98,7 @@ describe('a check of a table', () => {
     }
   });
 
-  it('knows what it fenced before', () => {
+  it('recognises a block that it fenced earlier', () => {
     const { data, metaindex, index } = layoutOf(sample.bytes);
     const [first] = data;
     assert.ok(first !== undefined);

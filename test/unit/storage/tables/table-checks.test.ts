@@ -1,4 +1,4 @@
-/** When tables are checked: at openings in turns, all of them after two unclean ends, and before a scrub. */
+/** Tables are checked in rotation at each opening, all at once after two unclean shutdowns, and before a scrub. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync, readdirSync, rmSync, writeSync } from 'node:fs';
@@ -32,7 +32,7 @@ after(() => roots.forEach((root) => rmSync(root, { recursive: true, force: true 
 
 const TABLES = 3;
 
-/** Each opening after the first makes a table of what the one before left in its log. */
+/** Each reopening turns the previous log into a table. */
 async function storeOfTables(): Promise<string> {
   const root = await mkdtemp(join(tmpdir(), 'ringleaf-checks-'));
   roots.push(root);
@@ -47,12 +47,12 @@ async function storeOfTables(): Promise<string> {
   return dir;
 }
 
-/** One wrong byte in each table: a check that comes by says so. */
+/** Corrupts one byte in each table, so that every table that is checked produces a warning. */
 function spoilAll(dir: string): void {
   for (const name of tablesOf(dir)) spoil(dir, name, [[20, 0x41]]);
 }
 
-/** @returns the tables that an opening found to be wrong. */
+/** Runs the checks of one opening. @returns The tables found to be damaged. */
 async function begin(dir: string, bytesMax: number, end: 'closed' | 'unclean'): Promise<readonly string[]> {
   const checks = new TableChecks(dir, bytesMax);
   await checks.beforeOpening();
@@ -61,7 +61,7 @@ async function begin(dir: string, bytesMax: number, end: 'closed' | 'unclean'): 
 }
 
 describe('ST-13 tables are checked', () => {
-  it('in turns, up to the bound of an opening', async () => {
+  it('in rotation, up to a byte limit per opening', async () => {
     const dir = await storeOfTables();
     spoilAll(dir);
     const found = [];
@@ -76,7 +76,7 @@ describe('ST-13 tables are checked', () => {
     assert.equal((await begin(dir, 1_000_000, 'closed')).length, TABLES - 1);
   });
 
-  it('all at once after two unclean ends in a row', async () => {
+  it('all at once after two unclean shutdowns in a row', async () => {
     const dir = await storeOfTables();
     await begin(dir, 1, 'unclean');
     await begin(dir, 1, 'closed');
@@ -86,7 +86,7 @@ describe('ST-13 tables are checked', () => {
     assert.equal((await begin(dir, 1, 'unclean')).length, TABLES);
   });
 
-  it('and a refused opening counts as none, and changes nothing', async () => {
+  it('but not by a refused opening, which changes nothing', async () => {
     const { root, dir, name } = await makeSample();
     roots.push(root);
     const store = await openStore({ dir });
@@ -103,7 +103,7 @@ describe('ST-13 tables are checked', () => {
     assert.equal((JSON.parse(readFileSync(`${dir}.checked`, 'utf8')) as { uncleanEnds: number }).uncleanEnds, 0);
   });
 
-  it('not by what a file that was cut short says', async () => {
+  it('even if the checkpoint file is truncated', async () => {
     const dir = await storeOfTables();
     spoilAll(dir);
     const file = openSync(`${dir}.checked`, 'w');
@@ -113,14 +113,14 @@ describe('ST-13 tables are checked', () => {
   });
 });
 
-/** In place, as a disk does it: the file is mapped into memory. */
+/** Overwrites in place, as a failing disk would, because LevelDB has the file memory-mapped. */
 function spoilInPlace(path: string, wrong: Buffer): void {
   const file = openSync(path, 'r+');
   writeSync(file, wrong, 0, wrong.length, 0);
   closeSync(file);
 }
 
-/** A store that is open, of one table, and what spoils two of its blocks of records, one beyond repair. */
+/** Opens a store with one table. `spoilBlocks` corrupts two of its record blocks, one beyond repair. */
 async function openToSpoil() {
   const { root, dir, name, bytes } = await makeSample();
   roots.push(root);
@@ -131,7 +131,7 @@ async function openToSpoil() {
     return levels.at(-1) as Level;
   };
   const store = await openStore({ dir, nowMs: () => clock.nowMs, reopenIntervalMs: 1000, createLevel: create });
-  // Records only: rows of the tree are in earlier blocks.
+  // These blocks hold only records; the tree rows are in earlier blocks.
   const [wrongTwice, wrongOnce] = [layoutOf(bytes).data.at(-2), layoutOf(bytes).data.at(-3)];
   assert.ok(wrongTwice !== undefined && wrongOnce !== undefined);
   const spoilBlocks = () =>
@@ -144,12 +144,12 @@ async function openToSpoil() {
       ]),
     );
   const compact = async () => levels.at(-1)?.compactRange(Buffer.from([0]), Buffer.from([0xff]));
-  /** LevelDB would meet this if nobody came before it. */
+  /** Fences the damaged blocks, so that LevelDB hits them unless a check gets there first. */
   const fence = () => fenceTables(dir, liveTables(dir) ?? [], whileOpen());
   return { dir, store, clock, compact, fence, spoilBlocks };
 }
 
-/** In pages that take longer than a turn. @throws at the end, what any of them threw */
+/** Reads continuously, in pages that span event loop turns. `end` rethrows any read error. */
 function readOnAndOn(store: Store): { readonly end: () => Promise<void> } {
   let isOver = false;
   const loop = async () => {
@@ -180,8 +180,8 @@ async function unreadable(store: Store): Promise<readonly KeyRef[]> {
   return refs;
 }
 
-describe('ST-13 what goes bad while the store is open', () => {
-  it('is taken out before a scrub without disturbing requests', async () => {
+describe('ST-13 damage that occurs while the store is open', () => {
+  it('is removed before a scrub without disturbing requests', async () => {
     const { store, compact, spoilBlocks } = await openToSpoil();
     spoilBlocks();
     const writes = REFS.slice(0, 20).map((ref, index) => store.commit([put(ref, index, 0)]));
@@ -203,7 +203,7 @@ describe('ST-13 what goes bad while the store is open', () => {
     await store.close();
   });
 
-  it('is taken out when a compaction stumbled over it', async () => {
+  it('is removed after a compaction failed on it', async () => {
     const { dir, store, clock, compact, fence, spoilBlocks } = await openToSpoil();
     spoilBlocks();
     await fence();
@@ -222,7 +222,7 @@ describe('ST-13 what goes bad while the store is open', () => {
     await next.close();
   });
 
-  it('is told before anything else is answered, once', async () => {
+  it('is reported once, before any other reply', async () => {
     const { store, clock, compact, fence, spoilBlocks } = await openToSpoil();
     const told: string[] = [];
     store.onLoss(() => told.push('lost'));
@@ -238,8 +238,8 @@ describe('ST-13 what goes bad while the store is open', () => {
   });
 });
 
-describe('ST-13 that something was lost', () => {
-  /** An opening that finds it and ends before anybody hears of it. */
+describe('ST-13 data loss', () => {
+  /** Opens the store, which detects the loss, and kills the process before the loss is reported. */
   const die = (dir: string) => {
     const text = `import { openStore } from '${new URL('../../../../storage/index.ts', import.meta.url).href}';
       await openStore({ dir: ${JSON.stringify(dir)} });
@@ -248,7 +248,7 @@ describe('ST-13 that something was lost', () => {
     assert.equal(stderr, '');
   };
 
-  it('is reported until people know, remembered until a scrub', async () => {
+  it('is reported until a clean close, and remembered until a scrub', async () => {
     const { root, dir, name, bytes } = await makeSample();
     roots.push(root);
     const block = layoutOf(bytes).data[1];

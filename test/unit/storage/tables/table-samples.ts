@@ -1,4 +1,4 @@
-/** A store of one table, of several blocks, and ways to damage it. */
+/** A sample store with one table of several blocks, and helpers to damage it. */
 import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ export const put = (ref: KeyRef, index: number, keysDelta = 1) =>
 export interface Sample {
   readonly root: string;
   readonly dir: string;
-  /** The file's name, and what is in it. */
+  /** The table's file name and content. */
   readonly name: string;
   readonly bytes: Buffer;
 }
@@ -52,12 +52,12 @@ export async function makeSample(): Promise<Sample> {
   return { root, dir, name, bytes: readFileSync(join(dir, name)) };
 }
 
-/** All but that no table has to be compacted, which would begin at the next opening. */
+/** Resets the check state but keeps `hasOneState`; without it, the next opening would start a compaction. */
 export function forgetChecks(dir: string): void {
   writeFileSync(`${dir}.checked`, JSON.stringify({ hasOneState: true }));
 }
 
-/** The largest first. */
+/** The table file names, largest first. */
 export function tablesOf(dir: string): readonly string[] {
   const sizeOf = (name: string) => readFileSync(join(dir, name)).length;
   return readdirSync(dir)
@@ -77,7 +77,7 @@ export function layoutOf(table: Buffer): Layout {
   return { ...footer, data };
 }
 
-/** Bits to turn over, by place. */
+/** Bit masks to flip, by byte offset. */
 export type Flips = readonly (readonly [at: number, bits: number])[];
 
 export function flipped(bytes: Buffer, flips: Flips): Buffer {
