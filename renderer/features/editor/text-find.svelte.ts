@@ -31,6 +31,8 @@ export interface Sought {
 export const PLACES_MAX = 1_000;
 /** A longer selection is not used as the query. */
 const PICKED_MAX = 100;
+// eslint-disable-next-line ringleaf/no-bare-text -- CodeMirror's names of keymap scopes.
+const KEY_SCOPES = 'editor search-panel';
 
 /** Mounts the find bar. @returns a function that unmounts it. */
 export type ShowBar = (target: HTMLElement, find: TextFind) => () => void;
@@ -52,7 +54,7 @@ export class TextFind {
     const next = {
       run: this.#while(findNext),
       shift: this.#while(findPrevious),
-      scope: 'editor search-panel',
+      scope: KEY_SCOPES,
       preventDefault: true,
     };
     this.extension = [
@@ -64,10 +66,10 @@ export class TextFind {
       }),
       Prec.high(
         keymap.of([
-          { key: 'Mod-f', run: (view) => this.open(view), scope: 'editor search-panel' },
+          { key: 'Mod-f', run: (view) => this.open(view), scope: KEY_SCOPES },
           { key: 'F3', ...next },
           { key: 'Mod-g', ...next },
-          { key: 'Escape', run: closeSearchPanel, scope: 'editor search-panel' },
+          { key: 'Escape', run: closeSearchPanel, scope: KEY_SCOPES },
         ]),
       ),
       theme,
