@@ -1,4 +1,4 @@
-/** The HTTP table of INTERFACE.md, against one real member. */
+/** Tests the HTTP API of INTERFACE.md against one real member. */
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
@@ -35,7 +35,7 @@ describe('values', () => {
     );
   });
 
-  test('bytes come back with type, context, ETag and author', async () => {
+  test('a read returns the bytes, type, context, ETag and author', async () => {
     const body = Buffer.from([0, 255, 1, 254, 0xc3]);
     const written = await put(`${K}/bin`, body, { 'content-type': 'image/x-test' });
     assert.equal(written.status, 200);
@@ -76,7 +76,7 @@ describe('values', () => {
     assert.equal((await member.ask('GET', `${K}/two`)).text, 'both');
   });
 
-  test('CV-11 a retry with its Idempotency-Key is the same write', async () => {
+  test('CV-11 a retry with the same Idempotency-Key adds no version', async () => {
     const id = { 'idempotency-key': 'once-1' };
     const first = (await put(`${K}/retried`, 'one', id)).json();
     assert.equal((await put(`${K}/retried`, 'one', id)).json().siblings, 1);
@@ -86,7 +86,7 @@ describe('values', () => {
     assert.equal((await put(`${K}/retried`, 'one', { 'idempotency-key': 'no good' })).status, 400);
   });
 
-  test('a delete needs a context and leaves another', async () => {
+  test('a delete requires a context and returns a new one', async () => {
     await put(`${K}/gone`, 'x');
     const blind = await member.ask('DELETE', `${K}/gone`);
     assert.deepEqual([blind.status, blind.json().code], [428, 'CONTEXT_REQUIRED']);
@@ -101,7 +101,7 @@ describe('values', () => {
     assert.deepEqual([never.code, 'context' in never], ['NOT_FOUND', false]);
   });
 
-  test('keys may hold slashes, dots and percent signs', async () => {
+  test('keys may contain slashes, dots and percent signs', async () => {
     for (const key of ['a/b', '..', '.', '100%', 'a?b#c', '漢字', ' ']) {
       assert.equal((await put(`${K}/${encodeURIComponent(key).replaceAll('.', '%2E')}`, key)).status, 200, key);
       assert.equal((await member.ask('GET', `${K}/${encodeURIComponent(key).replaceAll('.', '%2E')}`)).text, key);
@@ -183,7 +183,7 @@ describe('bad input', () => {
     assert.deepEqual([answer.status, answer.json().code], [400, 'CONTEXT_MISMATCH']);
   });
 
-  test('what is no HTTP gets a 400 and the end', async () => {
+  test('malformed HTTP gets a 400 and the connection closes', async () => {
     const answer = await raw(member.port, 'GET nonsense\r\n\r\n');
     assert.match(answer, /^HTTP\/1\.1 400 /);
     assert.match(
@@ -205,7 +205,7 @@ describe('repair', () => {
 });
 
 describe('metrics', () => {
-  test('metrics have calls and contents, in Prometheus’ format', async () => {
+  test('metrics report calls and stored data in Prometheus format', async () => {
     await put(`${K}/counted`, 'x');
     await member.ask('GET', `${K}/never`, { headers: JSON_ACCEPT });
     const { status, headers, text } = await member.ask('GET', '/metrics');
@@ -229,7 +229,7 @@ describe('metrics', () => {
 describe('guard', () => {
   const status = '/v1/status';
   const good = (): Record<string, string> => ({ authorization: `Bearer ${member.token}` });
-  test('401 without, with a wrong, with a longer token', async () => {
+  test('a missing, wrong or overlong token gets 401', async () => {
     for (const authorization of [undefined, 'Bearer 0', `Bearer ${member.token}0`, `Basic ${member.token}`]) {
       const answer = await ask(member.port, 'GET', status, { headers: { authorization } });
       assert.deepEqual([answer.status, answer.json().code], [401, 'UNAUTHORIZED']);
@@ -268,7 +268,7 @@ describe('guard', () => {
   });
 });
 
-describe('the rest of the table', () => {
+describe('other endpoints', () => {
   test('status, members, ring, buckets, settings, placement', async () => {
     const status = (await member.ask('GET', '/v1/status')).json();
     assert.deepEqual([status.memberId, status.team.name, status.counts.members], [member.memberId, 'Test', 1]);
@@ -298,7 +298,7 @@ describe('the rest of the table', () => {
     assert.equal(await counted(), before);
   });
 
-  test('history lists versions newest first, and one is restored', async () => {
+  test('history lists versions newest first and can restore a version', async () => {
     const path = '/v1/buckets/old/keys/k';
     let context: string | undefined;
     for (const value of ['one', 'two', 'three']) {
@@ -320,7 +320,7 @@ describe('the rest of the table', () => {
     assert.deepEqual(await values(), ['three', 'two', 'one']);
   });
 
-  test('a bucket says how many versions it keeps', async () => {
+  test('bucket settings limit the number of versions kept', async () => {
     const path = '/v1/buckets/few/keys/k';
     const set = await member.ask('PUT', '/v1/buckets/few', { body: '{"historyVersions":1,"historyDays":7}' });
     assert.deepEqual([set.json().historyVersions, set.json().historyDays], [1, 7]);
@@ -341,7 +341,7 @@ describe('the rest of the table', () => {
     );
   });
 
-  test('keys come sorted by bytes, in pages, each once', async () => {
+  test('keys are listed in byte order, paginated, without duplicates', async () => {
     const keys = ['a', 'b', 'ba', 'c', 'é', 'z', '漢'];
     for (const key of keys) await put(`/v1/buckets/pages/keys/${encodeURIComponent(key)}`, key);
     const seen: string[] = [];
@@ -363,7 +363,7 @@ describe('the rest of the table', () => {
     );
   });
 
-  test('BK-1 an export imported again writes nothing', async () => {
+  test('BK-1 importing a current export writes nothing', async () => {
     await put('/v1/buckets/out/keys/k', 'one');
     await put('/v1/buckets/out/keys/k', 'two');
     const exported = (await member.ask('GET', '/v1/export?bucket=out')).text;
@@ -395,7 +395,7 @@ describe('the rest of the table', () => {
     assert.equal((await member.ask('GET', '/v1/buckets/out/keys/k2')).status, 404);
   });
 
-  test('BK-3 an old export brings nothing back', async () => {
+  test('BK-3 importing an old export does not restore superseded values', async () => {
     const key = '/v1/buckets/monday/keys/k';
     const { context } = (await put(key, 'first')).json();
     const exported = (await member.ask('GET', '/v1/export?bucket=monday')).text;
@@ -405,7 +405,7 @@ describe('the rest of the table', () => {
     assert.equal((await member.ask('GET', key)).text, 'second');
   });
 
-  test('BK-2 a backup goes into another team: siblings, deletions, settings', async (t) => {
+  test('BK-2 another team can import a backup with siblings, deletions and settings', async (t) => {
     const folder = '/v1/buckets/whole/keys';
     await member.ask('PUT', '/v1/buckets/whole', { body: '{"w":"all"}' });
     await put(`${folder}/bytes`, Buffer.from([0, 255, 10, 13]), { 'content-type': 'image/x-test' });
@@ -451,7 +451,7 @@ describe('the rest of the table', () => {
     assert.ok((await other.ask('GET', `${folder}/gone`)).json().context, 'a deletion is known');
   });
 
-  test('BK-11 a hostile file harms nothing', async () => {
+  test('BK-11 a malicious import file is rejected without harm', async () => {
     const nested = '['.repeat(5 * 1024 * 1024);
     const report = (
       await member.ask('POST', '/v1/import', { body: `${nested}\n{"__proto__":{"settings":{}}}\n{"settings":null}\n` })
@@ -480,7 +480,7 @@ describe('the rest of the table', () => {
     assert.equal((await member.ask('GET', '/healthz')).status, 200);
   });
 
-  test('watch tells of writes under a prefix', async () => {
+  test('watch reports writes under a prefix', async () => {
     const stop = new AbortController();
     const answer = await fetch(`${member.url}/v1/watch?bucket=w&prefix=in`, {
       headers: { authorization: `Bearer ${member.token}` },
@@ -499,7 +499,7 @@ describe('the rest of the table', () => {
     assert.doesNotMatch(text, /"key":"out"/);
   });
 
-  test('the socket speaks the calls, and refuses who may not', async () => {
+  test('the WebSocket serves calls and refuses unauthorized clients', async () => {
     const open = (query: string, headers = {}) =>
       new WebSocket(`ws://127.0.0.1:${member.port}/v1/socket${query}`, { headers });
     for (const [socket, status] of [
@@ -531,7 +531,7 @@ describe('the rest of the table', () => {
   });
 });
 
-/** The lines of an export without what is new at each place: contexts and dots. */
+/** Parses an export and drops contexts and dots, which differ between teams. */
 function valuesOf(text: string): unknown[] {
   return text
     .trim()

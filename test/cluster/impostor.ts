@@ -1,6 +1,6 @@
 /**
- * A device in between, in a namespace of its own: it looks like the neighbour that it finds there, and asks
- * that one itself, in the name of whoever asks it.
+ * A man in the middle, run in its own network namespace. It advertises itself with the names of the first neighbour it
+ * finds, and relays pairing requests to that neighbour under the requester's name.
  */
 import { randomBytes } from 'node:crypto';
 import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
@@ -45,5 +45,5 @@ await host.openDoor(neighbour, {
   },
 });
 process.stdout.write(`${identity.peerId}\n`);
-// Bounded: a test that dies leaves nothing behind.
+// Exit eventually, even if the test crashes before stopping this process.
 setTimeout(() => process.exit(0), PATIENCE_MS);

@@ -1,4 +1,7 @@
-/** An invitation in network namespaces: its maker has moved since, and other members or mDNS know where it is. */
+/**
+ * Tests joining after the inviter has changed address: other members or mDNS supply the new one. Runs in network
+ * namespaces.
+ */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -29,7 +32,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('MB-154 an invitation finds its maker by way of another member', TIMEOUT, async () => {
+test('MB-154 a joiner finds a moved inviter through another member', TIMEOUT, async () => {
   const invite = await inviteOf('m1');
   await move('m1');
   await allSeeAll([...members.values()]);
@@ -37,7 +40,7 @@ test('MB-154 an invitation finds its maker by way of another member', TIMEOUT, a
   await allSeeAll([...members.values()]);
 });
 
-test('MB-154 an invitation finds its maker by mDNS', TIMEOUT, async () => {
+test('MB-154 a joiner finds a moved inviter through mDNS', TIMEOUT, async () => {
   const invite = await inviteOf('m2');
   for (const name of ['m1', 'm3'] as const) assert.equal(await members.get(name)?.stop(), 0);
   await move('m2');
@@ -49,7 +52,7 @@ async function inviteOf(name: Name): Promise<string> {
   return (await members.get(name)?.ask('POST', '/v1/invites'))?.json().invite;
 }
 
-/** Stops it, and starts it at another address. */
+/** Restarts the member at a new address. */
 async function move(name: Name): Promise<void> {
   assert.equal(await members.get(name)?.stop(), 0);
   lab.readdress(name);

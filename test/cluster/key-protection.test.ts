@@ -1,4 +1,4 @@
-/** SC-15, SC-18: a real member whose key is encrypted, with and without what opens it. */
+/** SC-15, SC-18: starts a real member with an encrypted key, with and without its passphrase or keychain. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -25,7 +25,7 @@ async function started(dir: string, args: readonly string[] = []): Promise<Runni
   return member;
 }
 
-/** A start that is to fail. */
+/** Runs a `start` command that is expected to fail. */
 function failing(
   dir: string,
   env: Readonly<Record<string, string>> = {},
@@ -41,7 +41,7 @@ function failing(
   return { code: status, said: stderr };
 }
 
-/** The desktop leaves a stopped member's key like this, once somebody chose the keychain there. */
+/** Protects a stopped member's key with the keychain, as the desktop app does. */
 async function intoKeychain(dir: string): Promise<void> {
   const key = await DeviceKey.open(dir, answering());
   await key.protect(protectionOf(KEYCHAIN));
@@ -127,7 +127,7 @@ test('SC-18 start and doctor explain a key in the keychain', TIMEOUT, async () =
 });
 
 for (const lostBy of ['passphrase', 'keychain'] as const) {
-  test(`SC-15 SC-18 without its ${lostBy} a device joins anew with its records`, TIMEOUT, async () => {
+  test(`SC-15 SC-18 a device that lost its ${lostBy} rejoins with its records`, TIMEOUT, async () => {
     const [dir, mateDir] = [await temporaryDir(), await temporaryDir()];
     let mate = await started(mateDir, ['--create-team', 'Keys', '--partitions', '8']);
     const inviteOf = async (): Promise<string> => (await mate.ask('POST', '/v1/invites', { body: '{}' })).json().invite;

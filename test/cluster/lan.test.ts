@@ -1,6 +1,6 @@
 /**
- * Three members on one LAN, each in a network namespace of its own: found again by mDNS alone after
- * every address changed, one killed, one cut off while both sides edit the same record.
+ * Three members on one LAN, each in its own network namespace. Covers rediscovery by mDNS after all addresses change, a
+ * killed member, and concurrent edits during a partition.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -93,7 +93,7 @@ describe('a team on a LAN', TIMEOUT, () => {
       for (const answer of await Promise.all([edit('m1'), edit('m3')])) {
         assert.ok([200, 202].includes(answer.status), answer.text);
       }
-      // Past what a connection survives: they have to find each other again, not just resend.
+      // Keep the partition until the connection times out, so the members must reconnect rather than just retransmit.
       await until('m1 and m3 miss each other', async () => {
         const silentMs = await Promise.all([silenceOf(of('m1'), of('m3')), silenceOf(of('m3'), of('m1'))]);
         return silentMs.every((ms) => ms > CUT_MS);
@@ -141,7 +141,7 @@ async function silenceOf(asked: SeatedMember, about: SeatedMember): Promise<numb
   return rows.find(({ memberId }) => memberId === about.memberId)?.lastHeardMs ?? 0;
 }
 
-/** The part of an answer that has to be the same wherever it is asked for. */
+/** The parts of a response that must be identical on every member. */
 function essence({ status, headers, text }: Answer): object {
   return {
     status,

@@ -1,6 +1,6 @@
 /**
- * Many real members on one machine, each started with one address of another: they settle, agree, and
- * notice when one is killed.
+ * Starts many real members on one machine, each given the address of one other member. Checks that they agree on the
+ * ring and detect a killed member.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -17,11 +17,11 @@ const TICKS_PER_SECOND = 100;
 
 export interface LargeTeamFigures {
   readonly settledMs: number;
-  /** From the kill until nobody takes it for alive. */
+  /** Time from the kill until no member considers the victim alive. */
   readonly noticedMs: number;
 }
 
-/** @param resting Is done with all of them between settling and the kill. */
+/** @param resting Runs after the team has converged and before the kill. */
 export async function proveLargeTeam(
   count: number,
   resting: (members: readonly RunningMember[]) => Promise<void> = () => Promise.resolve(),
@@ -43,7 +43,7 @@ export async function proveLargeTeam(
   }
 }
 
-/** In batches: each has its own invite, and dials the one that was started before it. */
+/** Starts members in batches. Each gets its own invite and dials the last member started before its batch. */
 async function startAll(dir: string, count: number, members: RunningMember[]): Promise<void> {
   const founder = await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Large', '--partitions', '64']);
   members.push(founder);
@@ -65,7 +65,7 @@ async function ringOf(member: RunningMember): Promise<string> {
   return (await member.ask('GET', '/v1/ring')).json().version;
 }
 
-/** Mean share of a core, in percent, that a member takes while it does nothing. */
+/** Mean CPU usage of an idle member, in percent of one core. */
 export async function idleShare(members: readonly RunningMember[]): Promise<number> {
   await delay(REST_MS);
   const before = members.map(cpuMs);

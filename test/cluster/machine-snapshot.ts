@@ -1,4 +1,4 @@
-/** Machines that are put back to an earlier state as a whole: no file tells of it. */
+/** Simulates restoring a whole-machine snapshot, which the store cannot detect from its files. */
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
@@ -9,12 +9,15 @@ import { readMarker } from '../../storage/marker-file.ts';
 const BUFFERS = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;
 const IDENTITY = systemKey('identity');
 
-/** Of a data folder on which no member runs. */
+/** Copies the data folder of a stopped member. */
 export async function takeSnapshot(dataDir: string, snapshot: string): Promise<void> {
   await cp(dataDir, snapshot, { recursive: true, filter: (path) => !path.endsWith('.sock') });
 }
 
-/** The copy has other inodes. A machine that is put back has the old ones, so the store is told that these are. */
+/**
+ * Restores the data folder. A real snapshot preserves inodes but a copy does not, so this also updates the inodes
+ * recorded in the store's identity row.
+ */
 export async function putBack(snapshot: string, dataDir: string): Promise<void> {
   await rm(dataDir, { recursive: true });
   await cp(snapshot, dataDir, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * Real member processes, each stopped by its own id: on 127.0.0.1 without mDNS, or, with a command
- * prefix, in a network namespace with everything on and asked over `ringleaf.sock`.
+ * Starts real member processes and stops each by its process id. A member either listens on 127.0.0.1 without mDNS, or
+ * runs in a network namespace with discovery enabled and is controlled through `ringleaf.sock`.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { keptPort } from '../../main/device/listen-ports.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
-/** `npm test` has them run as built, which starts with half the work; one test file alone runs the sources as they are. */
+/** `npm test` uses the built CLI, which starts at half the cost. A test file run on its own uses the sources. */
 export const LAUNCHER =
   process.env['TEST_LAUNCHER'] ?? fileURLToPath(new URL('../../main/ringleaf.js', import.meta.url));
 const LOG_CHARS_MAX = 65_536;
@@ -22,29 +22,29 @@ export interface Answer {
   readonly headers: IncomingHttpHeaders;
   readonly bytes: Buffer;
   readonly text: string;
-  /** The body as JSON; throws when it is not. */
-  // The shape is what the test is about to assert.
+  /** Parses the body as JSON; throws if it is invalid. */
+  // The caller asserts the shape.
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   json(): any;
 }
 
-/** A member that is asked over HTTP on a port of this machine. */
+/** A member that serves HTTP on a loopback port. */
 export interface RunningMember extends SeatedMember {
   readonly url: string;
   readonly port: number;
   readonly token: string;
 }
 
-/** A member anywhere on this machine, also in a namespace of its own. */
+/** A member process on this machine, possibly in its own network namespace. */
 export interface SeatedMember {
   readonly child: ChildProcess;
   readonly memberId: string;
   readonly teamId: string | null;
   readonly listen: readonly string[];
   readonly dataDir: string;
-  /** The end of what it wrote to stderr. */
+  /** The tail of the process's stderr. */
   log(): string;
-  /** One request, with the token where one is needed. A header set to `undefined` is left out. */
+  /** Sends a request, adding the token if needed. Headers set to `undefined` are omitted. */
   ask(method: string, path: string, options?: AskOptions): Promise<Answer>;
   stop(): Promise<number | null>;
   kill(): Promise<void>;
@@ -63,7 +63,10 @@ export async function removeDir(dir: string): Promise<void> {
   await rm(dir, { recursive: true, force: true });
 }
 
-/** On 127.0.0.1. @throws with the member's stderr when it does not get ready. */
+/**
+ * Starts a member on 127.0.0.1.
+ * @throws with the member's stderr if it does not become ready.
+ */
 export async function startMember(
   dataDir: string,
   machine: string,
@@ -95,9 +98,10 @@ export async function startMember(
 }
 
 /**
- * In a network namespace: listens on all of its addresses, mDNS and DHT on unless `args` say no.
- * @param prefix The command that runs another one there (`NamespaceLab.prefix`).
- * @throws with the member's stderr when it does not get ready.
+ * Starts a member in a network namespace, listening on all addresses. mDNS and the DHT are on unless `args` disable
+ * them.
+ * @param prefix The command prefix that enters the namespace (`NamespaceLab.prefix`).
+ * @throws with the member's stderr if it does not become ready.
  */
 export async function startMemberIn(
   prefix: readonly string[],
@@ -153,7 +157,7 @@ function handleOf({ child, exited, log }: Started, ready: Ready, dataDir: string
   };
 }
 
-/** A request exactly as written, to a port or a socket file: no client rewrites path or headers. */
+/** Sends a request to a port or socket file without normalizing its path or headers. */
 export function ask(door: number | string, method: string, path: string, options: AskOptions = {}): Promise<Answer> {
   const headers = Object.fromEntries(Object.entries(options.headers ?? {}).filter(([, value]) => value !== undefined));
   const to = typeof door === 'string' ? { socketPath: door } : { host: '127.0.0.1', port: door };
@@ -178,7 +182,7 @@ export function ask(door: number | string, method: string, path: string, options
   });
 }
 
-/** A team of `count` members, the first its founder. All are stopped again when one fails. */
+/** Starts a team of `count` members, founder first. If any member fails to start, all are stopped. */
 export async function startTeam(
   dir: string,
   count: number,
@@ -225,9 +229,9 @@ export async function until(what: string, isSo: () => Promise<boolean>): Promise
 }
 
 /**
- * Waits until an assertion holds. A window shows what a member has told it, so a look at one moment
- * fails whenever the member, the network or the machine takes longer.
- * @throws what the assertion threw last.
+ * Retries an assertion until it passes. Windows update asynchronously, so a single check would fail whenever the
+ * member, network or machine is slow.
+ * @throws the assertion's last error on timeout.
  */
 export async function soon(holds: () => Promise<void>): Promise<void> {
   const deadline = performance.now() + PATIENCE_MS;
@@ -242,17 +246,17 @@ export async function soon(holds: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Options for a start at the address that it had: who knows it finds it there. */
+/** Arguments that restart a member at its previous address, where its peers will find it. */
 export function samePlace({ listen }: SeatedMember): readonly string[] {
   return ['--listen', (listen[0] ?? '').split('/p2p/')[0] ?? ''];
 }
 
-/** Options for a start where nobody looks for it. */
+/** Arguments that start a member at an address unknown to its peers. */
 export async function otherPlace(): Promise<readonly string[]> {
   return ['--listen', `/ip4/127.0.0.1/tcp/${await freePort()}`];
 }
 
-/** Nobody listens there, and no connection of another test will come from there. */
+/** An unused port that no other test's outgoing connection will take. */
 export async function freePort(): Promise<number> {
   return keptPort('127.0.0.1', undefined);
 }

@@ -1,4 +1,4 @@
-/** Members merge what nobody disputes, also where no window is open. */
+/** Tests that members merge non-conflicting edits even when no window is open. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
@@ -24,7 +24,7 @@ after(async () => {
 
 const first = (): RunningMember => members[0] ?? assert.fail();
 
-/** Each member changes another field of what all of them had seen. */
+/** Has each member concurrently change a different field of the same base version. */
 async function changeApart(path: string, edits = EDITS): Promise<void> {
   const base = await writeToAll(first(), path, { headers: JSON_TYPE, body: JSON.stringify(BASE) });
   const headers = { ...JSON_TYPE, 'x-causal-context': String(base.headers['x-causal-context']) };
@@ -64,7 +64,7 @@ test('LV-20 without a window an owner merges separate edits', TIMEOUT, async () 
   await isOneEverywhere('/v1/buckets/cars/keys/van');
 });
 
-test('LV-21 members that merge at once make one value', TIMEOUT, async () => {
+test('LV-21 concurrent merges by several members produce one value', TIMEOUT, async () => {
   for (const key of ['a', 'b', 'c', 'd']) {
     const path = `/v1/buckets/cars/keys/${key}`;
     await changeApart(path);
@@ -75,7 +75,7 @@ test('LV-21 members that merge at once make one value', TIMEOUT, async () => {
   }
 });
 
-test('LV-22 a bucket that no window made leaves conflicts to people', TIMEOUT, async () => {
+test('LV-22 a bucket created over HTTP does not auto-merge by default', TIMEOUT, async () => {
   assert.equal((await first().ask('GET', '/v1/buckets/plain')).json().merging, 'people');
   await changeApart('/v1/buckets/plain/keys/van');
   await Promise.all(members.map((member) => mergeAt(member, 'plain', 'van')));

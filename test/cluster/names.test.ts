@@ -1,4 +1,4 @@
-/** MB-35, MB-36: two real members, and what each says of who works at the other. */
+/** MB-35, MB-36: tests how device and user names propagate between two real members. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -14,7 +14,7 @@ interface Named {
   readonly person: string | null;
 }
 
-/** The names of `member` at `at`. */
+/** The device name and user name of `member`, as reported by `at`. */
 async function calledAt(at: RunningMember, member: RunningMember): Promise<readonly unknown[]> {
   const known = (await at.ask('GET', '/v1/members')).json() as readonly Named[];
   const found = known.find(({ memberId }) => memberId === member.memberId);
@@ -105,7 +105,7 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
   }
 });
 
-test('MB-35 a founder’s name counts, a refused entry changes none', TIMEOUT, async () => {
+test('MB-35 founding sets the user name; a refused request leaves it unchanged', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const member = await startMember(join(dir, 'a'), 'a');
   try {

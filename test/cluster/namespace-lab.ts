@@ -1,7 +1,7 @@
 /**
- * A small LAN made of network namespaces: one a member, joined by bridges in a hub namespace that
- * routes between subnets. Multicast stays in its subnet, as it does in an office. Nothing of it
- * touches the machine's own network; sockets of files (`ringleaf.sock`) cross namespaces.
+ * A small LAN built from network namespaces, one per member. Bridges in a hub namespace connect them, and the hub
+ * routes between subnets. Multicast stays within its subnet, as in an office. The host's network is untouched; tests
+ * reach members through `ringleaf.sock`, since socket files work across namespaces.
  *
  *      m1 ─┐            ┌─ m3
  *      m2 ─┴─ bridge 0 ─┴─ hub routes ─ bridge 1 ─ m4
@@ -15,7 +15,7 @@ export interface LabSeat {
   readonly subnet: number;
 }
 
-/** The kind of address that the members get. */
+/** How addresses are assigned to members. */
 export interface AddressPlan {
   readonly address: (subnet: number, host: number) => string;
   readonly prefixBits: number;
@@ -40,7 +40,7 @@ export class NamespaceLab {
   readonly #plan: AddressPlan;
   #leases = 0;
 
-  /** @throws one line when namespaces cannot be made here. */
+  /** @throws a one-line error if this machine cannot create namespaces. */
   constructor(seats: readonly LabSeat[], plan: AddressPlan = ADDRESS_PLANS['private IPv4']) {
     this.#seats = seats;
     this.#plan = plan;
@@ -54,7 +54,7 @@ export class NamespaceLab {
     for (const [index, seat] of seats.entries()) this.#addSeat(seat, index);
   }
 
-  /** Runs a command in a member's namespace. */
+  /** The command prefix that runs a program in the member's namespace. */
   prefix(name: string): readonly string[] {
     return ['ip', 'netns', 'exec', this.#space(name)];
   }
@@ -64,7 +64,7 @@ export class NamespaceLab {
     return this.#plan.address(this.#seats[index]?.subnet ?? 0, index + 10);
   }
 
-  /** Gives a member an address that it has not had before, as a new lease would. */
+  /** Gives a member a new address, as a new DHCP lease would. */
   readdress(name: string): string {
     const index = this.#seats.findIndex((seat) => seat.name === name);
     const subnet = this.#seats[index]?.subnet ?? 0;
@@ -77,8 +77,7 @@ export class NamespaceLab {
   }
 
   /**
-   * One more address, before the others, as a VPN or WSL brings it: packets to it from elsewhere are
-   * dropped without a word.
+   * Adds an address that is listed first but silently drops packets from other members, as a VPN or WSL adapter can.
    */
   addSilentAddress(name: string): string {
     const index = this.#seats.findIndex((seat) => seat.name === name);
@@ -113,7 +112,7 @@ export class NamespaceLab {
       try {
         ip('netns', 'del', space);
       } catch {
-        // It was never made: the constructor failed half way.
+        // The namespace does not exist if the constructor failed partway.
       }
     }
   }

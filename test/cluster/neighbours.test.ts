@@ -1,6 +1,6 @@
 /**
- * A device without a team gets into one nearby, each in a network namespace of its own; and so it does not
- * by way of a third device that looks like the neighbour.
+ * Tests pairing with a nearby team, and that the six words expose a man in the middle. Each device runs in its own
+ * network namespace.
  */
 import assert from 'node:assert/strict';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -45,7 +45,7 @@ after(async () => {
 const doorOf = async (): Promise<DoorInfo> => (await anna.ask('GET', '/v1/door')).json();
 const nearby = async (): Promise<NeighboursInfo> => (await ben.ask('GET', '/v1/neighbours')).json();
 
-/** What Ben's list has once this neighbour is in it. */
+/** Waits until Ben has discovered the given neighbour, and returns all his neighbours. */
 async function found(id: string): Promise<readonly NeighbourInfo[]> {
   let neighbours: readonly NeighbourInfo[] = [];
   await soon(async () => {
@@ -71,7 +71,7 @@ async function answer(isWelcome: boolean): Promise<void> {
   assert.equal(answered.status, 200, answered.text);
 }
 
-test('MB-161 SC-161 a device that looks like the neighbour has other words', TIMEOUT, async () => {
+test('MB-161 SC-161 pairing through an impostor shows different six words', TIMEOUT, async () => {
   assert.deepEqual(await nearby(), { isLooking: true, neighbours: [], asked: null });
   assert.equal((await anna.ask('PUT', '/v1/door', { body: '{}' })).status, 200);
   assert.deepEqual(await found(anna.memberId), [{ id: anna.memberId, ...NAMES }]);
@@ -95,7 +95,7 @@ test('MB-161 SC-161 a device that looks like the neighbour has other words', TIM
   assert.equal((await ben.ask('GET', '/v1/status')).json().team, null);
 });
 
-test('MB-161 SC-160 a neighbour that is asked and says yes lets a device in', TIMEOUT, async () => {
+test('MB-161 SC-160 a device joins when the neighbour accepts its request', TIMEOUT, async () => {
   await found(anna.memberId);
   const words = await askFor(anna.memberId);
   await soon(async () =>

@@ -1,4 +1,4 @@
-/** An old copy of a device's data folder comes back, after its team has forgotten what it deleted meanwhile. */
+/** Tests restoring an old copy of a data folder after the team has reaped the tombstones of later deletions. */
 import assert from 'node:assert/strict';
 import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,7 +24,6 @@ async function listed(member: RunningMember): Promise<readonly string[]> {
   return keys.map(({ key }) => key);
 }
 
-/** A team of three, one a data folder. */
 async function startTeam(dir: string): Promise<RunningMember[]> {
   const founder = await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Test', '--partitions', '16'], SHORT_DAYS);
   const members = [founder];
@@ -36,7 +35,7 @@ async function startTeam(dir: string): Promise<RunningMember[]> {
   return members;
 }
 
-/** Nobody has so much as the deletion any more. */
+/** Whether every member has reaped the key's tombstone. */
 async function isForgotten(members: readonly RunningMember[], key: string): Promise<boolean> {
   for (const member of members) {
     const { status, headers } = await member.ask('GET', `${KEYS}/${key}`);
@@ -86,7 +85,7 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
     assert.equal(aside.length, 1);
 
     await until('it is the same member, and has all that it is to keep', async () => {
-      // Null while the member begins anew with an empty store.
+      // `membership` is null while the member restarts with an empty store.
       const { transfers, quarantine, membership } = (await other.ask('GET', '/v1/status')).json();
       const has = await Promise.all(['kept', 'later'].map((key) => copyAt(first, other.memberId, `${KEYS}/${key}`)));
       return (
@@ -124,7 +123,7 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
   }
 });
 
-test('RP-13 what two machines wrote after they were put back is offered', TIMEOUT, async () => {
+test('RP-13 writes made on two restored machines are offered for recovery', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const running = new Map<string, RunningMember>();
   const start = async (name: string): Promise<RunningMember> => {
@@ -183,7 +182,7 @@ test('RP-13 what two machines wrote after they were put back is offered', TIMEOU
   }
 });
 
-test('QP-102 BK-101 a lone old data folder is read, with a mark', TIMEOUT, async () => {
+test('QP-102 BK-101 an isolated old data folder is readable, with a warning', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const running = new Set<RunningMember>();
   try {

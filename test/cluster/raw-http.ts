@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { PATIENCE_MS } from '../patience.ts';
 
-/** Bytes to a port of this machine, and all that comes back. */
+/** Sends raw text to a loopback port and returns everything received. */
 export function raw(port: number, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     let answer = '';

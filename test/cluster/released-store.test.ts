@@ -1,4 +1,4 @@
-/** A data folder that an earlier release wrote, with what a program read from it then. */
+/** Opens a data folder written by an earlier release and compares it with what that release read from it. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -11,18 +11,18 @@ const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
 
 interface Expected {
   readonly export: readonly object[];
-  /** By key of the bucket `notes`, the newest first. */
+  /** Past values for each key of the bucket `notes`, newest first. */
   readonly history: Readonly<Record<string, readonly string[]>>;
-  /** The common base of `depot-apart-3`, as a read shows its conflict. */
+  /** The common ancestor reported for the conflict in `depot-apart-3`. */
   readonly base: string;
   readonly context: string;
 }
 
-test('ST-129 a data folder of an earlier release opens whole', async () => {
+test('ST-129 a data folder from an earlier release opens without loss', async () => {
   const expected = JSON.parse(readFileSync(join(FIXTURES, 'store-4a5ccde.json'), 'utf8')) as Expected;
   const dir = await temporaryDir();
   execFileSync('tar', ['-xzf', join(FIXTURES, 'store-4a5ccde.tar.gz'), '-C', dir]);
-  // The second start reads tables that the first one made of the log, and compacts what the release left.
+  // Start twice: the second start reads the tables that the first built from the log, and compacts the old ones.
   for (let start = 0; start < 2; start += 1) {
     const member = await startMember(join(dir, 'member'), 'depot');
     try {

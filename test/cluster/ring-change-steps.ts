@@ -1,24 +1,24 @@
-/** A team changes under its people: two join, one of them killed half-way, and two leave. */
+/** Changes a team under load: two members join, one of which is killed halfway, and two leave. */
 import { basename, join as pathOf } from 'node:path';
 import { startMember, until, type RunningMember } from './member-harness.ts';
 
 export interface ChangingTeam {
   readonly dir: string;
-  /** Stays; people work here. */
+  /** The member that serves the load; it never leaves. */
   readonly first: RunningMember;
-  /** All that run, to be stopped in the end. */
+  /** All running members, for cleanup. */
   readonly running: RunningMember[];
 }
 
-/** As long as a request may last. */
+/** The maximum request timeout. */
 const LEAVE_MS_MAX = 60_000;
 
 export const CHANGES = ['join', 'join, killed half-way', 'leave', 'leave'] as const;
 
 /**
- * The steps in their order, each ends when it has settled. Those who are to join run already: to start a
- * program is no change of a ring, and on a LAN it takes another machine's time.
- * @param keysAtKill Keys that a joiner has when it is killed.
+ * Returns the steps in order; each resolves once its change has settled. The joiners are started beforehand, because
+ * process startup is not part of a ring change and would use another machine's CPU on a real LAN.
+ * @param keysAtKill How many keys the second joiner holds when it is killed.
  */
 export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promise<readonly (() => Promise<void>)[]> {
   const { first, running } = team;
@@ -35,7 +35,7 @@ export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promi
   ];
 }
 
-/** Nobody has anything to fetch or a hint to deliver. */
+/** Waits until no member has pending transfers or hints. */
 export async function settled(members: readonly RunningMember[]): Promise<void> {
   await until('nothing is owed and no hint is left', async () => {
     for (const member of members) {
@@ -52,10 +52,10 @@ async function comes({ first }: ChangingTeam, joiner: RunningMember): Promise<vo
   await listed(first, joiner.memberId, 'up');
 }
 
-/** Killed as it fetches, and started again. */
+/** Joins a member, kills it mid-transfer and restarts it. */
 async function comesInTwoGoes(team: ChangingTeam, joiner: RunningMember, keysAtKill: number): Promise<void> {
   await join(team.first, joiner);
-  // Where all came between two looks, it goes and joins once more.
+  // If the transfer finished between two polls, leave and join again.
   while (!(await fetches(joiner, keysAtKill))) {
     await goes(team.first, joiner, LEAVE_MS_MAX);
     await join(team.first, joiner);
@@ -66,7 +66,10 @@ async function comesInTwoGoes(team: ChangingTeam, joiner: RunningMember, keysAtK
   await listed(team.first, joiner.memberId, 'up');
 }
 
-/** Looks without a pause until it has so many keys. @returns whether more are to come. */
+/**
+ * Polls without pause until the joiner holds `keys` keys.
+ * @returns whether the transfer is still running.
+ */
 async function fetches(joiner: RunningMember, keys: number): Promise<boolean> {
   for (;;) {
     const { counts, membership } = (await joiner.ask('GET', '/v1/status')).json();

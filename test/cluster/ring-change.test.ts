@@ -1,4 +1,4 @@
-/** A team that changes while people work, with real processes: `npm run bench:ringchange` in short, without its times. */
+/** Tests ring changes under load with real processes: a short, untimed version of `npm run bench:ringchange`. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';

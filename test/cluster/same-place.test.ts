@@ -1,4 +1,4 @@
-/** Members and windows without mDNS are found again where they were, over restarts, on 127.0.0.1. */
+/** Tests that members keep their loopback ports across restarts, so peers and windows find them without mDNS. */
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('MB-150 two members that both stopped meet again, without mDNS', TIMEOUT, async () => {
+test('MB-150 two restarted members reconnect without mDNS', TIMEOUT, async () => {
   const before = members.map(({ listen, url }) => ({ listen, url }));
   await restart();
   assert.deepEqual(
@@ -31,7 +31,7 @@ test('MB-150 two members that both stopped meet again, without mDNS', TIMEOUT, a
   assert.equal(written.json().acks, 2, written.text);
 });
 
-test('MB-150 ports that were taken meanwhile are left, and said', TIMEOUT, async () => {
+test('MB-150 a member whose ports were taken picks new ones and reports it', TIMEOUT, async () => {
   const [first] = members as [RunningMember];
   const ports = [Number(/\/tcp\/(\d+)/.exec(first.listen[0] ?? '')?.[1]), first.port];
   let others: readonly Server[] = [];

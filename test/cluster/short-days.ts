@@ -1,4 +1,4 @@
-/** `ringleaf start`, as the launcher runs it, of a member whose day is a millisecond: it forgets deletions within seconds. */
+/** Runs `ringleaf start` with a day shortened to one millisecond, so tombstones are reaped within seconds. */
 import { partsWith } from '../../main/member/parts.ts';
 import { start } from '../../main/member/start.ts';
 import { DEFAULT_CONFIG } from '../../p2p/index.ts';

@@ -1,4 +1,4 @@
-/** Two members in network namespaces, without mDNS; the first address that each tells drops packets. */
+/** Two members in network namespaces, without mDNS. The first address that each advertises drops packets. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -26,7 +26,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('MB-151 an address that drops packets hides no other address', TIMEOUT, async () => {
+test('MB-151 an address that drops packets does not block the others', TIMEOUT, async () => {
   const silent = NAMES.map((name) => lab.addSilentAddress(name));
   members = await joinTeamIn(
     dir,

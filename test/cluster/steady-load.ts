@@ -1,8 +1,8 @@
 /**
- * People at work: puts and gets through one member, which remember what was acknowledged.
+ * Generates puts and gets through one member and records which writes were acknowledged.
  *
- * A put hands in the context of the last acknowledged write of its key, so each attempt has one
- * parent, and an acknowledged write may only disappear behind an attempt that descends from it.
+ * Each put sends the context of the key's last acknowledged write, so each attempt has one parent. An acknowledged
+ * write may only be replaced by an attempt that descends from it.
  */
 import { Agent, request } from 'node:http';
 import { buffer } from 'node:stream/consumers';
@@ -11,22 +11,22 @@ import type { RunningMember } from './member-harness.ts';
 
 type Kind = 'get' | 'put';
 
-/** Outcomes of the requests of one stretch of time. */
+/** Request outcomes for one time interval. */
 export interface Stretch {
   readonly startMs: number;
   endMs: number;
-  /** Milliseconds each took that was answered. */
+  /** Latency of each successful request. */
   readonly tookMs: Readonly<Record<Kind, number[]>>;
-  /** Answered 429, and anything else but the answer. */
+  /** `refused` counts 429 responses; `failed` counts all other errors. */
   refused: number;
   failed: number;
-  /** The answers that were none, by their words: how often. */
+  /** Number of failures by error text. */
   readonly failures: Map<string, number>;
 }
 
 interface Key {
   readonly name: string;
-  /** By attempt: the acknowledged attempt that it had seen, or -1. */
+  /** For each attempt, the acknowledged attempt whose context it sent, or -1. */
   readonly parents: number[];
   acknowledged: number;
   context: string | undefined;
@@ -70,7 +70,10 @@ export class SteadyLoad {
     return this.#keys.reduce((sum, { acknowledged }) => sum + Number(acknowledged >= 0), 0);
   }
 
-  /** Writes every key once. @throws when one is not taken. */
+  /**
+   * Writes every key once.
+   * @throws if a write is still unacknowledged after retries.
+   */
   async fill(inFlight: number): Promise<void> {
     await inLanes(this.#keys, inFlight, async (key) => {
       for (let tries = 0; key.acknowledged < 0; tries += 1) {
@@ -80,7 +83,7 @@ export class SteadyLoad {
     });
   }
 
-  /** Requests a second when so many are always under way. */
+  /** Measures requests per second with `inFlight` concurrent requests. */
   async capacity(inFlight: number, forMs: number): Promise<number> {
     const stretch = this.next();
     const untilMs = performance.now() + forMs;
@@ -93,7 +96,7 @@ export class SteadyLoad {
     return (stretch.tookMs.get.length + stretch.tookMs.put.length) / (forMs / 1_000);
   }
 
-  /** Half puts, half gets, at a fixed rate, however many are under way, until `stop`. */
+  /** Sends half puts and half gets at a fixed rate until `stop`, however many requests are in flight. */
   start(perSecond: number): void {
     this.#isRunning = true;
     this.#running = this.#run(perSecond);
@@ -105,14 +108,14 @@ export class SteadyLoad {
     await Promise.all(this.#underWay);
   }
 
-  /** Begins another stretch; the one that ends here counts what was begun in it. */
+  /** Starts a new interval. A request counts towards the interval in which it began. */
   next(): Stretch {
     this.#stretch.endMs = performance.now();
     this.#stretch = newStretch();
     return this.#stretch;
   }
 
-  /** Keys whose last acknowledged write is neither there nor behind one that had seen it. */
+  /** Keys that hold neither their last acknowledged write nor a descendant of it. */
   async lost(inFlight: number): Promise<readonly string[]> {
     const lost: string[] = [];
     await inLanes(this.#keys, inFlight, async (key) => {
@@ -210,7 +213,7 @@ function attemptsIn({ status, body }: Reply): readonly number[] {
   return siblings.map(({ value }) => Number(value));
 }
 
-/** Is the acknowledged attempt this one, or one that it had seen? */
+/** Whether `attempt` is the acknowledged attempt or descends from it. */
 function descends({ parents, acknowledged }: Key, attempt: number): boolean {
   let at: number | undefined = attempt;
   while (at !== undefined && at > acknowledged) at = parents[at];

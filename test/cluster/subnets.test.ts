@@ -1,9 +1,10 @@
 /**
- * Two subnets with a router between them, no mDNS: who moved is found again through one member
- * whose address is known. Everybody notices a new address of its own and says so in its signed
- * record, which comes by way of the third; until it is there, the DHT knows. With the DHT any of the
- * two ways may be first. That it works alone, with a record that stays wrong, is asserted on hosts
- * (`test/unit/p2p/libp2p/host.test.ts`); here the records have to do without it.
+ * Two routed subnets without mDNS: members that move are found again through one member with a known address. A member
+ * detects its own new address and publishes it in its signed record, which a third member relays. Until the record
+ * arrives, the DHT can supply the address.
+ *
+ * With the DHT on, either mechanism may be first. `test/unit/p2p/libp2p/host.test.ts` tests the DHT alone, with a stale
+ * record; this file also tests the records alone.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -43,7 +44,7 @@ describe('a team over two subnets', TIMEOUT, () => {
     await moveBoth('moved');
   });
 
-  test('members at new addresses need one address of one member', async () => {
+  test('after all members move, one known address reunites the team', async () => {
     assert.deepEqual(await Promise.all(members.map((member) => member.stop())), [0, 0, 0]);
     const hub = lab.readdress('m1');
     const peer = ['--peer', `/ip4/${hub}/tcp/${PORT}`];
@@ -64,7 +65,7 @@ describe('a team over two subnets', TIMEOUT, () => {
   });
 });
 
-/** Both at the same time, and both are seen where they are now. */
+/** Moves m2 and m3 at the same time, and waits until the team sees their new addresses. */
 async function moveBoth(key: string): Promise<void> {
   const [first, second, third] = members as [SeatedMember, SeatedMember, SeatedMember];
   const moved = new Map([

@@ -1,20 +1,20 @@
-/** Steps that several tests of a running team take. */
+/** Helpers shared by the tests of a running team. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Answer, AskOptions, SeatedMember } from './member-harness.ts';
 import { startMemberIn, until } from './member-harness.ts';
 
-/** A member that is asked, however one gets at it. */
+/** A member that accepts requests, over a port or a socket file. */
 export type Asked = Pick<SeatedMember, 'ask'>;
 
 export interface Seat {
   readonly name: string;
-  /** The command that runs another in the seat's namespace. */
+  /** The command prefix that runs a program in the member's namespace. */
   readonly prefix: readonly string[];
 }
 
-/** The first founds a team, the others join it by invite. All are stopped again when one fails. */
+/** The first member creates a team and the others join by invite. If any fails to start, all are stopped. */
 export async function joinTeamIn(
   dir: string,
   seats: readonly Seat[],
@@ -38,7 +38,7 @@ export async function joinTeamIn(
   }
 }
 
-/** Waits until each says of all that they are up and alive. */
+/** Waits until every member reports all members as up and alive. */
 export async function allSeeAll(members: readonly Asked[]): Promise<void> {
   await until('all see all alive', async () => {
     for (const member of members) {
@@ -60,8 +60,8 @@ export async function untilNearby(guest: Asked, host: SeatedMember): Promise<voi
 }
 
 /**
- * Asks until the team can tell. 503 says nothing of records: an answer gets lost with one of two connections
- * that both sides made at once, or comes too late on a machine that is busy with something else.
+ * Retries a request while it returns 503. A 503 can be transient: a reply is lost when two members dial each other at
+ * once and one connection is closed, or arrives late on a busy machine.
  */
 export async function answered(ask: () => Promise<Answer>): Promise<Answer> {
   let answer = await ask();
@@ -74,7 +74,7 @@ export async function answered(ask: () => Promise<Answer>): Promise<Answer> {
   return answer;
 }
 
-/** A write that all who keep the key have taken, however often it had to be sent: it is one write. */
+/** Writes with `w=all`, retrying until all owners acknowledge. An idempotency key makes the retries one write. */
 export async function writeToAll(
   member: Asked,
   path: string,
@@ -87,7 +87,7 @@ export async function writeToAll(
   return answer;
 }
 
-/** Siblings of a key that a member holds on its own disk, as it says itself; placement asks and repairs nothing. */
+/** The number of siblings that `holder` has on its own disk. Uses the placement call, which triggers no read repair. */
 export async function copyAt(asked: Asked, holder: string, path: string): Promise<number> {
   let dots: readonly string[] = [];
   await until('the holder says what it has', async () => {
@@ -107,7 +107,7 @@ export async function timed(run: () => Promise<Answer>): Promise<{ readonly answ
   return { answer, tookMs: Math.round(performance.now() - beganMs) };
 }
 
-/** Writes under keys that begin so until the member ends; only what it answered with 200 is noted. */
+/** Writes keys prefixed with `path` until the member dies, recording only the acknowledged writes. */
 export async function writeUntilDead(member: Asked, path: string, acknowledged: Map<string, string>): Promise<void> {
   for (let number = 0; number < 10_000; number += 1) {
     const [key, value] = [`${path}-${number}`, `value ${number}`];
@@ -119,7 +119,7 @@ export async function writeUntilDead(member: Asked, path: string, acknowledged: 
   }
 }
 
-/** Each of these is there, as it was written. */
+/** Asserts that every acknowledged write reads back unchanged. */
 export async function allKept(member: Asked, acknowledged: ReadonlyMap<string, string>): Promise<void> {
   for (const [path, value] of acknowledged) {
     const read = await answered(() => member.ask('GET', path));

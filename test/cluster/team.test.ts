@@ -1,4 +1,4 @@
-/** Three real members: joining by invite, quorums, one down, a second process, no team. */
+/** Tests up to three real members: invites, quorums, a failed member, a second process and running without a team. */
 import assert from 'node:assert/strict';
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
 import { removeDir, startMember, startTeam, temporaryDir, until } from './member-harness.ts';
 
-test('two of three members go on alone', TIMEOUT, async () => {
+test('two of three members keep working when the third is down', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members = await startTeam(dir, 3);
   try {
@@ -30,7 +30,7 @@ test('two of three members go on alone', TIMEOUT, async () => {
   }
 });
 
-test('SC-3 an invite lets one device in, once', TIMEOUT, async () => {
+test('SC-3 an invite admits one device, once', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members = await startTeam(dir, 1);
   try {
@@ -92,7 +92,7 @@ test('SC-7 a withdrawn invite is refused, also after a kill', TIMEOUT, async () 
   }
 });
 
-test('SC-8 an invite is read without team or network', TIMEOUT, async () => {
+test('SC-8 an invite can be inspected without a team or network', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members = await startTeam(join(dir, 'team'), 1);
   try {

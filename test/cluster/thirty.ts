@@ -1,4 +1,4 @@
-/** `npm run test:thirty`: thirty real members on one machine. Takes a minute or two of two cores. */
+/** `npm run test:thirty`: runs thirty real members on one machine. Takes a minute or two on two cores. */
 import { idleShare, proveLargeTeam } from './large-team.ts';
 
 const MEMBERS = 30;

@@ -1,4 +1,4 @@
-/** One member for `transport-mdns.test.ts`: lets everybody of its team in, prints its peers. */
+/** A peer process for `transport-mdns.test.ts`. Admits every peer of its team and prints peer events. */
 import { PATIENCE_MS } from '../patience.ts';
 import { fakeGate, startPeer, teamOf } from '../unit/p2p/libp2p/harness.ts';
 
@@ -13,5 +13,5 @@ peer.host.transport.onPeer((event) => {
   console.log(event.kind, event.member);
 });
 console.log('listening');
-// Bounded: a test that dies leaves nothing behind.
+// Exit eventually, even if the test crashes before stopping this process.
 setTimeout(() => process.exit(0), PATIENCE_MS);

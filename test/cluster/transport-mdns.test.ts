@@ -1,6 +1,6 @@
 /**
- * mDNS between two network namespaces that this test makes, joined by cables of its own (veth): a team
- * finds its members on each adapter, also after one was taken out. Needs root and iproute2.
+ * Tests mDNS between two network namespaces joined by veth pairs. Members must be found on every adapter, including one
+ * that was unplugged and reconnected. Requires root and iproute2.
  */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -39,21 +39,21 @@ test('mDNS connects only members of one team over a LAN', TIMEOUT, async () => {
   assert.doesNotMatch(stranger(), /connected/);
 });
 
-test('MB-152 members are found on an adapter beside the default', TIMEOUT, async () => {
+test('MB-152 members are found on a non-default adapter', TIMEOUT, async () => {
   plugIn('eth0', 77);
   plugIn('eth1', 78);
-  // On the first network the other side has no member, and multicast goes there by default.
+  // Multicast defaults to eth0, where the other member is unreachable.
   for (const space of SPACES) ip('-n', space, 'route', 'add', 'default', 'dev', 'eth0');
   ip('-n', SPACES[1], 'link', 'set', 'eth0', 'down');
   const outputs = [start(0, 'team-1', 78), start(1, 'team-1', 78)];
   await until('both are connected', async () => outputs.every((output) => output().includes('connected')));
 });
 
-test('MB-152 a returning network adapter is used again', TIMEOUT, async () => {
+test('MB-152 a reconnected network adapter is used again', TIMEOUT, async () => {
   plugIn('eth0', 77);
   const first = start(0, 'team-1', 77);
   await until('the first one runs', async () => first().includes('listening'));
-  // mDNS needs so long to join its group.
+  // Give mDNS time to join its multicast group.
   await delay(1_000);
   ip('-n', SPACES[0], 'link', 'del', 'eth0');
   plugIn('eth0', 77);
@@ -61,7 +61,7 @@ test('MB-152 a returning network adapter is used again', TIMEOUT, async () => {
   await until('both are connected', async () => [first, second].every((output) => output().includes('connected')));
 });
 
-/** A cable between the two, as `10.<net>.0.1` and `.2`. */
+/** Connects the two namespaces with a veth pair, addressed `10.<net>.0.1` and `.2`. */
 function plugIn(adapter: string, net: number): void {
   ip('link', 'add', adapter, 'netns', SPACES[0], 'type', 'veth', 'peer', 'name', adapter, 'netns', SPACES[1]);
   for (const [side, space] of SPACES.entries()) {

@@ -1,9 +1,9 @@
-/** Versions of a key made over HTTP: one after the other, or apart by members who had seen the same one. */
+/** Writes versions of a key over HTTP, either in sequence or concurrently from a common base. */
 import assert from 'node:assert/strict';
 import type { RunningMember } from '../cluster/member-harness.ts';
 import { answered, writeToAll } from '../cluster/team-steps.ts';
 
-/** `null`: a deletion. */
+/** `null` is a deletion. */
 export type Version = string | Uint8Array | null;
 
 export interface Written {
@@ -14,7 +14,7 @@ export interface Written {
 }
 
 export interface Apart extends Written {
-  /** Absent: nobody had seen a version. */
+  /** The common ancestor; omit it for versions that have none. */
   readonly base?: Version;
 }
 
@@ -22,7 +22,7 @@ export function pathOf(bucket: string, key: string): string {
   return `/v1/buckets/${encodeURIComponent(bucket)}/keys/${encodeURIComponent(key)}`;
 }
 
-/** Conflicts: each version by the next member, none of whom had seen another's. */
+/** Creates a conflict by writing each version concurrently through the next member. */
 export async function writeApart(members: readonly RunningMember[], apart: Apart): Promise<void> {
   const { base, versions } = apart;
   const seen = base === undefined ? undefined : await writeVersion(members, 0, { ...apart, version: base });
@@ -30,7 +30,10 @@ export async function writeApart(members: readonly RunningMember[], apart: Apart
     await writeVersion(members, index + 1, { ...apart, version, seen });
 }
 
-/** Each version by the next member, which had seen the one before. @returns the context of the last. */
+/**
+ * Writes the versions in sequence, each through the next member.
+ * @returns the context of the last version.
+ */
 export async function writeInTurn(members: readonly RunningMember[], written: Written): Promise<string> {
   let seen: string | undefined;
   for (const [index, version] of written.versions.entries())
@@ -57,7 +60,7 @@ async function writeVersion(
   return String((await written).headers['x-causal-context']);
 }
 
-/** Values of the siblings, deletions as `null`. */
+/** The sibling values, with `null` for deletions. */
 export async function siblingsOf(
   member: RunningMember,
   bucket: string,

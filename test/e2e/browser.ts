@@ -1,4 +1,4 @@
-/** A window of a member in a real Chromium, and what every screen has to stand. */
+/** Opens a member's window in a real Chromium, and provides the checks that every screen must pass. */
 import assert from 'node:assert/strict';
 import axe from 'axe-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
@@ -11,7 +11,7 @@ const SIZE = { width: 1280, height: 800 };
 export interface OpenWindow {
   readonly page: Page;
   readonly context: BrowserContext;
-  /** Errors and warnings of the page, as they come. */
+  /** The page's errors and console warnings so far. */
   readonly complaints: string[];
 }
 
@@ -21,7 +21,7 @@ export async function newContext(browser: Browser): Promise<BrowserContext> {
   return context;
 }
 
-/** The member's window, with its token. */
+/** Opens the member's window, authenticated with its token. */
 export async function openWindow(browser: Browser, member: RunningMember): Promise<OpenWindow> {
   const context = await newContext(browser);
   const page = await context.newPage();
@@ -34,23 +34,23 @@ export async function openWindow(browser: Browser, member: RunningMember): Promi
   return { page, context, complaints };
 }
 
-/** The page had nothing to complain of, to the end. */
+/** Asserts that the page logged no errors or warnings, then closes it. */
 export async function close({ context, complaints }: OpenWindow): Promise<void> {
   assert.deepEqual(complaints, []);
   await context.close();
 }
 
-/** Goes to an address within the window, such as `#/keys/notes`, without loading it anew. */
+/** Navigates to a route such as `#/keys/notes` without reloading. */
 export async function goTo(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => (location.hash = to), hash);
 }
 
-/** A notice goes by itself after some seconds, unless somebody points at it. */
+/** Hovers over a toast so that it does not dismiss itself. */
 export async function keepNotice(page: Page, words: string): Promise<void> {
   await page.getByText(words).hover();
 }
 
-/** By the palette, where records that have the words stand before the command: nothing needs a pointer. */
+/** Runs a palette command using only the keyboard, skipping any matching records listed above it. */
 export async function runCommand(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill(words);
@@ -65,7 +65,7 @@ export async function runCommand(page: Page, words: string): Promise<void> {
   await page.getByTestId('palette').waitFor({ state: 'hidden' });
 }
 
-/** No violation that axe knows, light and dark: there only colours differ. */
+/** Asserts that axe finds no violations. The dark theme differs only in colours, so only colour rules run there. */
 export async function assertAccessible(page: Page, screen: string): Promise<void> {
   for (const [colorScheme, rules] of [
     ['light', {}],
@@ -77,7 +77,7 @@ export async function assertAccessible(page: Page, screen: string): Promise<void
   }
 }
 
-/** The same, and nothing is out of reach in a small window or at 200 %. */
+/** Like `assertAccessible`, and also asserts that every control is reachable in a small window and at 200 % zoom. */
 export async function assertUsable(page: Page, screen: string): Promise<void> {
   await assertAccessible(page, screen);
   const size = page.viewportSize();
@@ -90,8 +90,8 @@ export async function assertUsable(page: Page, screen: string): Promise<void> {
 }
 
 /**
- * Axe itself in the page, put there once: its wrapper for Playwright does so for each look, in a
- * second page besides, which costs ten times what the look does. There are no frames to go into.
+ * Injects axe once per page. Its Playwright wrapper would inject it for every check and open a second page, at ten
+ * times the cost of the check. The app has no frames that would need the wrapper.
  */
 async function violationsOn(page: Page, rules: { readonly runOnly?: readonly string[] }): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
@@ -103,7 +103,7 @@ async function violationsOn(page: Page, rules: { readonly runOnly?: readonly str
   }, rules);
 }
 
-/** Fonts are there and nothing moves: a colour on its way from one theme to the other is nobody's colour. */
+/** Waits for fonts and animations, so that colours are not measured in the middle of a theme transition. */
 export async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));

@@ -1,4 +1,4 @@
-/** The interface in a real Chromium, served by real members over loopback. */
+/** Tests the UI in a real Chromium, served by real members over loopback. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
@@ -61,7 +61,7 @@ test('a version that arrives during a merge survives it', TIMEOUT, async () => {
   await context.close();
 });
 
-test('a device with no team is welcomed, and makes one', TIMEOUT, async () => {
+test('a device without a team shows the welcome screen and creates one', TIMEOUT, async () => {
   const opened = await openWindow(stage.browser, await stage.start('alone'));
   const { page } = opened;
   await page.getByTestId('welcome').waitFor();
