@@ -40,7 +40,7 @@ export class FileTransfers {
   ): Promise<FileRecord> {
     try {
       // An upload is not worth its time if the write at its end will be refused.
-      const { bucket, key, contentType, writeId, w } = checkParams(writeParams, options);
+      const { bucket, key, contentType, writeId, w, fallback } = checkParams(writeParams, options);
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);
       if (place.from > 0 && uploadId === undefined)
@@ -55,7 +55,8 @@ export class FileTransfers {
         contentType,
         ...place,
         ...(uploadId !== undefined && { uploadId }),
-        ...(w === 'any' && { w }),
+        // The write of the manifest waits for the parts' quorum, and falls back if necessary.
+        ...((w === 'any' || fallback === true) && { w: 'any' as const }),
       };
       return await this.#inTurn(() =>
         this.#dispatch.files().store(incoming, Buffer.isBuffer(body) ? once(body) : body),

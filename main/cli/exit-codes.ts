@@ -24,6 +24,7 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   QUARANTINED: 4,
   ALREADY_IN_TEAM: 1,
   FOREIGN_RECORDS: 1,
+  HAS_SIBLINGS: 3,
   INVITE_INVALID: 1,
   INVITE_REFUSED: 1,
   INVITE_USED: 1,

@@ -11,7 +11,7 @@ interface CommandHelp {
 }
 
 const READING = ['r', 'sloppy', 'timeout-ms'] as const;
-const WRITING = ['write-id', 'w', 'sloppy', 'timeout-ms'] as const;
+const WRITING = ['write-id', 'w', 'fallback', 'sloppy', 'timeout-ms'] as const;
 
 export const COMMAND_HELP = {
   get: {
@@ -31,11 +31,13 @@ The type comes from the ending of the key or of the file: scope.json is a record
 Nothing is overwritten that was not seen: without --context, a value goes beside the one that is there.
 Each put prints the context for the next one; "ringleaf resolve" replaces all values.`,
   },
+  patch: { words: 'BUCKET KEY', does: 'change fields of a record', options: ['set', 'unset', ...WRITING] },
   del: {
     words: 'BUCKET KEY',
     does: 'delete the one value that is there; several are shown instead',
     options: ['context', 'r', ...WRITING],
   },
+  undelete: { words: 'BUCKET KEY', does: 'restore a deleted key and the files that it links to' },
   resolve: {
     words: 'BUCKET KEY [VALUE]',
     does: 'replace all siblings by one value',
@@ -130,6 +132,9 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   r: ['R', 'copies to ask: a number, one, quorum, all'],
   sloppy: ['true|false', 'whether other members may stand in for the owners'],
   'timeout-ms': ['N', 'how long to wait for the other members'],
+  fallback: ['', 'store the write on this device if no quorum answers'],
+  set: ['F=V', 'set a field; V is JSON if it parses, else text. Repeatable'],
+  unset: ['F', 'remove a field. Repeatable'],
   take: ['DOT', 'the sibling that stays, as "ringleaf get" names it'],
   prefix: ['P', 'only keys that begin with it'],
   after: ['K', 'go on after this key'],

@@ -17,7 +17,9 @@ const finding = () => import('./doctor-commands.ts');
 const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   get: async () => (await keys()).get,
   put: async () => (await keys()).put,
+  patch: async () => (await keys()).patch,
   del: async () => (await keys()).del,
+  undelete: async () => (await keys()).undelete,
   resolve: async () => (await keys()).resolve,
   history: async () => (await keys()).history,
   restore: async () => (await keys()).restore,

@@ -26,6 +26,10 @@ export interface Invocation {
   readonly deleted: boolean;
   readonly force: boolean;
   readonly forget: boolean;
+  readonly fallback: boolean;
+  /** Each `--set FIELD=VALUE`. */
+  readonly set: readonly string[];
+  readonly unset: readonly string[];
   option(name: OptionName): string | undefined;
   /** @throws CliError (exit 1) with the usage. */
   word(index: number, what: string): string;
@@ -65,6 +69,9 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
     deleted: values.deleted ?? false,
     force: values.force ?? false,
     forget: values.forget ?? false,
+    fallback: values.fallback ?? false,
+    set: values.set?.map(unmarked) ?? [],
+    unset: values.unset?.map(unmarked) ?? [],
     option,
     word(index, what) {
       const word = positionals[index];

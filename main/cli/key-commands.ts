@@ -10,6 +10,7 @@ import type {
   RestoreReport,
   Sibling,
   WriteResult,
+  Result,
 } from '../contract/index.ts';
 import { typeOfName } from '../formats/name-type.ts';
 import { whoWrote } from '../formats/who-wrote.ts';
@@ -26,7 +27,7 @@ import { show, showName, table } from './table.ts';
 
 const PREVIEW_CHARS = 40;
 /** They say how one key is read and written. */
-const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'sloppy', 'timeout-ms', 'write-id'];
+const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'fallback', 'sloppy', 'timeout-ms', 'write-id'];
 /** The longest letter in UTF-8. */
 const LETTER_BYTES_MAX = 4;
 
@@ -65,6 +66,36 @@ export async function put(call: Invocation): Promise<ExitCode> {
 }
 
 /** Without `--context` it deletes the one value that is there; several are shown, not deleted. */
+export function patch(call: Invocation): Promise<ExitCode> {
+  const path = keyPath(call);
+  if (call.set.length + call.unset.length === 0) throw new CliError(1, '--set or --unset is missing');
+  const members = call.set.map((pair) => {
+    const at = pair.indexOf('=');
+    if (at < 1) throw new CliError(1, `--set: "${pair}" is not FIELD=VALUE`);
+    return `${JSON.stringify(pair.slice(0, at))}:${jsonOrText(pair.slice(at + 1))}`;
+  });
+  const body = `{"set":{${members.join(',')}},"unset":${JSON.stringify(call.unset)}}`;
+  return sendWrite(call, { method: 'PATCH', path, query: writeQuery(call), body });
+}
+
+function jsonOrText(value: string): string {
+  try {
+    JSON.parse(value);
+    return value;
+  } catch {
+    return JSON.stringify(value);
+  }
+}
+
+export async function undelete(call: Invocation): Promise<ExitCode> {
+  const result = (await call.client.json({ method: 'POST', path: `${keyPath(call)}/undelete` })) as Result<'undelete'>;
+  if (call.json) call.out(`${JSON.stringify(result)}\n`);
+  else for (const { bucket, key } of result.undeleted) call.out(`undeleted ${show(bucket)} ${show(key)}\n`);
+  if (result.undeleted.length === 0) call.warn('the key is not deleted');
+  if (result.maybeNewerOn !== undefined) call.warn('an offline device may have a newer value');
+  return 0;
+}
+
 export async function del(call: Invocation): Promise<ExitCode> {
   const context = await seenContext(
     call,
@@ -358,7 +389,12 @@ function readQuery(call: Invocation): Readonly<Record<string, string | undefined
 }
 
 function writeQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
-  return { w: call.option('w'), sloppy: call.option('sloppy'), timeoutMs: call.option('timeout-ms') };
+  return {
+    w: call.option('w'),
+    fallback: call.fallback ? 'true' : undefined,
+    sloppy: call.option('sloppy'),
+    timeoutMs: call.option('timeout-ms'),
+  };
 }
 
 async function givenValue(call: Invocation, index: number): Promise<Uint8Array | LargeBody | undefined> {

@@ -5,7 +5,7 @@ import { socketPath } from '../device/data-dir.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface Ask {
-  readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  readonly method?: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly headers?: Readonly<Record<string, string | undefined>>;

@@ -10,6 +10,9 @@ export const OPTIONS = {
   r: { type: 'string' },
   sloppy: { type: 'string' },
   'timeout-ms': { type: 'string' },
+  fallback: { type: 'boolean' },
+  set: { type: 'string', multiple: true },
+  unset: { type: 'string', multiple: true },
   take: { type: 'string' },
   prefix: { type: 'string' },
   after: { type: 'string' },
@@ -38,5 +41,17 @@ export const OPTIONS = {
 
 export type OptionName = Exclude<
   keyof typeof OPTIONS,
-  'json' | 'dry-run' | 'bring-back' | 'respelled' | 'reachable' | 'deleted' | 'force' | 'forget' | 'words' | 'list'
+  | 'json'
+  | 'fallback'
+  | 'set'
+  | 'unset'
+  | 'dry-run'
+  | 'bring-back'
+  | 'respelled'
+  | 'reachable'
+  | 'deleted'
+  | 'force'
+  | 'forget'
+  | 'words'
+  | 'list'
 >;

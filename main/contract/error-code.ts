@@ -18,6 +18,7 @@ export type ErrorCode =
   | 'QUARANTINED'
   | 'ALREADY_IN_TEAM'
   | 'FOREIGN_RECORDS'
+  | 'HAS_SIBLINGS'
   | 'INVITE_INVALID'
   | 'INVITE_REFUSED'
   | 'INVITE_USED'

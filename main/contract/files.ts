@@ -15,6 +15,7 @@ export interface FileCalls {
       readonly index: number;
       readonly bytes: string;
       readonly w?: 'any';
+      readonly fallback?: boolean;
     },
   ) => { readonly hash: string };
   /** Puts the file under its key, once all parts are there: as `put`. `hashes`: of each part. */

@@ -1,6 +1,6 @@
 /** Earlier versions of a key, and restoring a bucket to an earlier time. */
 import type { ApiErrorBody } from './error-code.ts';
-import type { KeyName, ReadOptions, Reply, Sibling } from './records.ts';
+import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, RecordCalls } from './records.ts';
 
 export interface HistoryCalls {
   /** Also of a deleted key. `r`: as of a read. */
@@ -24,6 +24,28 @@ export interface HistoryCalls {
   undoRestore: (params: { readonly bucket: string; readonly restored: readonly RestoredKey[] }) => {
     readonly left: readonly string[];
   };
+  /** Reads and deletes a record, with the offline fallback. `replaced` is absent if only `seen` was deleted. */
+  deleteRecord: (
+    params: KeyName & {
+      /** The versions that the user saw. Later versions by others survive. */
+      readonly seen?: { readonly context: string; readonly dots: readonly string[] };
+      /** The context of the client's own last write to the key, which is deleted too. */
+      readonly ownContext?: string;
+    },
+  ) => { readonly write: WriteResult; readonly replaced?: ReadResult };
+  /** Restores the last value of a deleted key and its attachments. `undeleted` is empty if the key is not deleted. */
+  undelete: (params: KeyName) => {
+    readonly undeleted: readonly UndeletedKey[];
+    /** Offline members that may have a newer value than the restored one. */
+    readonly maybeNewerOn?: readonly string[];
+  };
+  /** Like `put`, and also undeletes the files that the value links to. */
+  restoreVersion: (
+    params: Parameters<RecordCalls['put']>[0] & {
+      /** The decoded value, if it is text but not UTF-8. */
+      readonly text?: string;
+    },
+  ) => { readonly write: WriteResult; readonly undeleted: readonly UndeletedKey[] };
 }
 
 export interface HistoryResult {
@@ -98,4 +120,9 @@ export interface RestorePart {
   readonly next?: string;
   /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
   readonly away?: readonly string[];
+}
+
+/** Deleting the key with `context` undoes the undelete. */
+export interface UndeletedKey extends KeyName {
+  readonly context: string;
 }

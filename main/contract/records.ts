@@ -69,6 +69,15 @@ export interface RecordCalls {
   everywhere: (params: Record<string, never>) => EverywhereOffer | null;
   /** The answer, for the whole team. `isWanted`: every folder gets a copy on every device. */
   answerEverywhere: (params: { readonly isWanted: boolean }) => Record<string, never>;
+  /** Changes fields of a JSON record. */
+  patch: (
+    params: KeyName &
+      WriteOptions & {
+        readonly fields: readonly FieldPatch[];
+        /** The version that the user edited. A field that has changed since is then written as a sibling, not skipped. */
+        readonly seen?: { readonly text: string; readonly context: string };
+      },
+  ) => PatchResult;
 }
 
 export interface KeyName {
@@ -159,6 +168,8 @@ export interface WriteOptions {
    * makes one sibling, and for no other write. `Idempotency-Key` over HTTP.
    */
   readonly writeId?: string;
+  /** If no quorum answers, repeat the write with `w: 'any'` under the same write id. */
+  readonly fallback?: boolean;
 }
 
 export interface WriteResult {
@@ -291,4 +302,22 @@ export interface RecordPage {
   readonly next?: string;
   /** Partitions that nobody could be asked about: records may be missing. */
   readonly partial?: readonly number[];
+}
+
+export interface FieldPatch {
+  readonly field: string;
+  /** The new value as JSON text, which preserves the spelling of numbers. `null` removes the field. */
+  readonly to: string | null;
+  /** Makes the change conditional on the field's current JSON text. `null` matches a missing field. */
+  readonly ifOneOf?: readonly (string | null)[];
+}
+
+export interface PatchResult {
+  /** The fields that now have their requested value. */
+  readonly applied: readonly string[];
+  /** The resulting record, or `null` if the key does not hold one. */
+  readonly text: string | null;
+  readonly context: string;
+  /** Absent if a conditional patch had nothing to change. */
+  readonly write?: WriteResult;
 }

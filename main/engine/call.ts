@@ -18,7 +18,7 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
   readonly phone?: true | ((result: Result<Name>, phone: { readonly name: string }) => Result<Name>);
 }
 
-export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE';
+export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 /** A `quorum` is a number or a word such as `all`. */
 export type QueryType = 'text' | 'number' | 'boolean' | 'quorum';
 

@@ -1,56 +1,88 @@
 /**
- * Reads and writes of many records for somebody at a window. While others are away this device is enough, as it is for
- * what is typed: it hands its writes over when they are back. Programs get the refusal instead.
+ * The offline fallback: a request that finds no quorum is repeated with whichever devices are reachable. A write made
+ * this way is handed over when the others return. The window always uses it; programs must ask for it.
  */
 import { randomUUID } from 'node:crypto';
 import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome } from '../../p2p/index.ts';
-import type { Engine } from './engine.ts';
+import type { KeyName, WriteOptions } from '../contract/index.ts';
+import { hasCode } from '../shared/reads.ts';
 import { expect } from './answers.ts';
-import type { KeyName } from '../contract/index.ts';
 import { executePatiently } from './backoff.ts';
+import type { Engine } from './engine.ts';
 
-/** For so long nobody waits for others again, who may just be busy: a wait for each of thousands of rows would be hours. */
-const ALONE_MS = 5_000;
+/** Runs a write according to its `fallback` option. Both attempts share a write id, so they cannot become siblings. */
+export function withFallback<Options extends WriteOptions, T>(
+  { fallback, ...options }: Options,
+  write: (options: Omit<Options, 'fallback'>) => Promise<T>,
+): Promise<T> {
+  if (fallback !== true) return write(options);
+  const identified = { writeId: randomUUID(), ...options };
+  return orWithoutQuorum(
+    () => write(identified),
+    () => write({ ...identified, w: 'any' }),
+  );
+}
 
+async function orWithoutQuorum<T>(withQuorum: () => Promise<T>, withoutQuorum: () => Promise<T>): Promise<T> {
+  try {
+    return await withQuorum();
+  } catch (error) {
+    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+    return withoutQuorum();
+  }
+}
+
+/** After a failed quorum, the next requests skip it for this long. Waiting for each of thousands of keys would take hours. */
+const SKIP_QUORUM_MS = 5_000;
+
+/** Reads and writes the many keys of one bulk operation, such as an import or a restore. */
 export class Reach {
   readonly #engine: Pick<Engine, 'execute'>;
-  readonly #isHereEnough: boolean;
-  #aloneUntilMs = Number.NEGATIVE_INFINITY;
+  readonly #fallback: boolean;
+  #skipQuorumUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(engine: Pick<Engine, 'execute'>, isHereEnough: boolean) {
-    [this.#engine, this.#isHereEnough] = [engine, isHereEnough];
+  constructor(engine: Pick<Engine, 'execute'>, fallback: boolean) {
+    this.#engine = engine;
+    this.#fallback = fallback;
   }
 
-  async read(name: KeyName): Promise<ReadOutcome> {
+  read(name: KeyName): Promise<ReadOutcome> {
     const get: Command = { kind: 'get', ...name, acceptsMiss: true };
-    return expect(await this.#orHere(get, { ...get, r: 'one' }), 'read');
+    return this.#execute(get, { ...get, r: 'one' }, 'read');
   }
 
-  /** All of a key, as a backup has it. */
-  async export(name: KeyName): Promise<ExportOutcome> {
+  /** Reads the complete state of a key for a backup. */
+  export(name: KeyName): Promise<ExportOutcome> {
     const whole: Command = { kind: 'export', ...name };
-    return expect(await this.#orHere(whole, { ...whole, acceptsStale: true }), 'exported');
+    return this.#execute(whole, { ...whole, acceptsStale: true }, 'exported');
   }
 
-  /** Also of versions beyond the number that the bucket keeps. */
-  async history(name: KeyName): Promise<HistoryOutcome> {
+  /** Includes versions beyond the bucket's `historyVersions`. */
+  history(name: KeyName): Promise<HistoryOutcome> {
     const history: Command = { kind: 'history', ...name, withOlder: true };
-    return expect(await this.#orHere(history, { ...history, r: 'one' }), 'history');
+    return this.#execute(history, { ...history, r: 'one' }, 'history');
   }
 
-  /** @returns the context that covers what is there then. */
+  /** Returns the context of the write. */
   async write(put: Omit<Extract<Command, { readonly kind: 'put' }>, 'kind' | 'w'>): Promise<string> {
-    // One write, also where the first try has reached somebody.
-    const write: Command = { kind: 'put', ...(this.#isHereEnough && { writeId: randomUUID() }), ...put };
-    return expect(await this.#orHere(write, { ...write, w: 'any' }), 'written').context;
+    const write: Command = { kind: 'put', ...(this.#fallback && { writeId: randomUUID() }), ...put };
+    return (await this.#execute(write, { ...write, w: 'any' }, 'written')).context;
   }
 
-  async #orHere(command: Command, here: Command): Promise<Outcome> {
-    if (performance.now() >= this.#aloneUntilMs) {
-      const outcome = await executePatiently(this.#engine, command);
-      if (outcome.kind !== 'unreachable' || !this.#isHereEnough) return outcome;
-      this.#aloneUntilMs = performance.now() + ALONE_MS;
-    }
-    return executePatiently(this.#engine, here);
+  #execute<Kind extends Outcome['kind']>(
+    withQuorum: Command,
+    withoutQuorum: Command,
+    kind: Kind,
+  ): Promise<Extract<Outcome, { readonly kind: Kind }>> {
+    const run = async (command: Command) => expect(await executePatiently(this.#engine, command), kind);
+    if (!this.#fallback) return run(withQuorum);
+    if (performance.now() < this.#skipQuorumUntilMs) return run(withoutQuorum);
+    return orWithoutQuorum(
+      () => run(withQuorum),
+      () => {
+        this.#skipQuorumUntilMs = performance.now() + SKIP_QUORUM_MS;
+        return run(withoutQuorum);
+      },
+    );
   }
 }

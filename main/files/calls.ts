@@ -27,6 +27,7 @@ import {
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
 import { findVersion } from './one-version.ts';
+import { withFallback } from '../engine/offline-fallback.ts';
 
 export interface WriteHost extends EngineHost {
   readonly session: { readonly files: Files };
@@ -82,10 +83,11 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       index: integer(0, PARTS_MAX - 1),
       bytes: base64Bytes,
       w: optional(v.literal('any')),
+      fallback: flag,
     }),
     phone: true,
     async handle(host, { bucket, key, ...part }) {
-      const hash = await host.session.files.storePart({ bucket, key }, part);
+      const hash = await withFallback(part, (options) => host.session.files.storePart({ bucket, key }, options));
       return { hash: hash.toString('base64url') };
     },
   },
@@ -100,10 +102,18 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       context: optional(context),
     }),
     phone: true,
-    async handle(host, { uploadId, fileId, size, hashes, contentType, ...write }) {
+    handle(host, { uploadId, fileId, size, hashes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
-      const record = await host.session.files.recordOf(write, { uploadId, fileId, size, contentType, hashes: parts });
-      return writeKey(host, { ...write, contentType: record.contentType }, record.value);
+      return withFallback(write, async (options) => {
+        const record = await host.session.files.recordOf(options, {
+          uploadId,
+          fileId,
+          size,
+          contentType,
+          hashes: parts,
+        });
+        return writeKey(host, { ...options, contentType: record.contentType }, record.value);
+      });
     },
   },
   readFile: {
@@ -127,15 +137,17 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
 });
 
 /** Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from collection. */
-export async function writeKey(
+export function writeKey(
   host: WriteHost,
   params: v.InferOutput<typeof writeParams>,
   value: Uint8Array,
 ): Promise<WriteResult> {
-  const put = async (): Promise<WriteResult> =>
-    toWriteResult(expect(await engineOf(host).execute({ kind: 'put', ...params, value }), 'written'));
   const manifest = decodeManifest(value, params.contentType);
-  return manifest === undefined ? put() : host.session.files.keep(params, manifest, put);
+  return withFallback(params, (options) => {
+    const put = async (): Promise<WriteResult> =>
+      toWriteResult(expect(await engineOf(host).execute({ kind: 'put', ...options, value }), 'written'));
+    return manifest === undefined ? put() : host.session.files.keep(options, manifest, put);
+  });
 }
 
 async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promise<Manifest> {

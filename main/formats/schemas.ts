@@ -84,6 +84,7 @@ export const writeOptions = {
   sloppy: flag,
   timeoutMs: optional(timeoutMs),
   writeId: optional(writeId),
+  fallback: flag,
 };
 
 /** The parameters of `put` without the value, which HTTP passes as bytes. */

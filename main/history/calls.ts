@@ -1,7 +1,7 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
 import { readHistory } from '../engine/answers.ts';
-import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { defineCalls, engineOf } from '../engine/call.ts';
 import {
   bucket,
   context,
@@ -18,6 +18,9 @@ import {
 } from '../formats/schemas.ts';
 import { toMoment } from '../formats/timestamp.ts';
 import { restoreBucket, restorePart, undoRestore } from './restore.ts';
+import type { WriteHost } from '../files/calls.ts';
+import { putParams, recordApi } from '../records/calls.ts';
+import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
 
 /** Keys per call. */
 const RESTORED_MAX = 200;
@@ -34,12 +37,32 @@ const restoredKey = v.strictObject({
   then: optional(dot),
 });
 
-export const HISTORY_CALLS = defineCalls<EngineHost>()({
+export const HISTORY_CALLS = defineCalls<WriteHost>()({
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
   history: {
     params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
     phone: true,
     handle: (host, params) => readHistory(engineOf(host), params),
+  },
+  deleteRecord: {
+    params: v.strictObject({
+      ...keyName,
+      seen: optional(v.strictObject({ context, dots: v.array(dot) })),
+      ownContext: optional(context),
+    }),
+    phone: true,
+    handle: (host, params) => deleteRecord(recordApi(host), params),
+  },
+  undelete: {
+    params: v.strictObject(keyName),
+    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/undelete', query: {} },
+    phone: true,
+    handle: (host, name) => undelete(recordApi(host), name),
+  },
+  restoreVersion: {
+    params: v.strictObject({ ...putParams.entries, text: optional(v.string()) }),
+    phone: true,
+    handle: (host, params) => restoreVersion(recordApi(host), params),
   },
   restoreBucket: {
     params: v.strictObject({ bucket, at: pastTime, prefix: optional(prefix), dryRun: flag }),

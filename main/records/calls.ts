@@ -2,8 +2,17 @@
 import * as v from 'valibot';
 import { ALL_KEYS, PARTS_BUCKET, type BucketSettings } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { BucketInfo } from '../contract/index.ts';
-import { execute, readKey, toConflictPage, toKeyPage, toReadResult, toWriteResult, whoIn } from '../engine/answers.ts';
+import type { BucketInfo, Api } from '../contract/index.ts';
+import {
+  execute,
+  readKey,
+  toConflictPage,
+  toKeyPage,
+  toReadResult,
+  toWriteResult,
+  whoIn,
+  readHistory,
+} from '../engine/answers.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -34,6 +43,9 @@ import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts'
 import { keepFolder, madeFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
+import { withFallback } from '../engine/offline-fallback.ts';
+import { inKeyOrder, patch } from './patch.ts';
+import { parseSource } from '../shared/merge/json-source.ts';
 
 export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<MergingItself, 'merge'> } };
 
@@ -46,8 +58,32 @@ const EMPTY_PAGES_MS = 5_000;
 const namedKeys = list(key, NAMED_KEYS_MAX);
 const listing = { bucket, prefix: optional(prefix), after: optional(key), limit: optional(pageLimit) };
 
+export const putParams = v.strictObject({
+  ...writeParams.entries,
+  value: v.string(),
+  encoding: v.picklist(['utf8', 'base64']),
+});
+const jsonText = v.pipe(
+  v.string(),
+  v.check((text) => 'root' in parseSource(text), 'a JSON value'),
+);
+
+/** The basic calls as functions, for operations that are built from them. */
+export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' | 'history'> {
+  const engine = engineOf(host);
+  return {
+    get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
+    put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
+    delete: (params) =>
+      withFallback(params, async (options) =>
+        toWriteResult(await execute(engine, { kind: 'put', ...options, value: undefined, contentType: '' }, 'written')),
+      ),
+    history: (params) => readHistory(engine, params),
+  };
+}
+
 export const RECORD_CALLS = defineCalls<RecordsHost>()({
-  // `get`, `put` and `delete` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
+  // `get`, `put`, `delete` and `patch` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
   get: {
     params: v.strictObject({
       ...keyName,
@@ -57,25 +93,33 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       here: flag,
     }),
     phone: true,
-    async handle(host, params) {
-      const engine = engineOf(host);
-      return toReadResult(await readKey(engine, params), whoIn(engine));
-    },
+    handle: (host, params) => recordApi(host).get(params),
   },
-  put: {
-    params: v.strictObject({ ...writeParams.entries, value: v.string(), encoding: v.picklist(['utf8', 'base64']) }),
-    phone: true,
-    handle: (host, { value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
-  },
+  put: { params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
   delete: {
     precheck: requireContext,
     params: v.strictObject({ ...keyName, ...writeOptions, context }),
     phone: true,
-    async handle(host, params) {
-      return toWriteResult(
-        await execute(engineOf(host), { kind: 'put', ...params, value: undefined, contentType: '' }, 'written'),
-      );
-    },
+    handle: (host, params) => recordApi(host).delete(params),
+  },
+  patch: {
+    params: v.strictObject({
+      ...keyName,
+      ...writeOptions,
+      fields: v.pipe(
+        v.array(
+          v.strictObject({
+            field: v.string(),
+            to: v.nullable(jsonText),
+            ifOneOf: optional(v.array(v.nullable(v.string()))),
+          }),
+        ),
+        v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
+      ),
+      seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
+    }),
+    phone: true,
+    handle: (host, params) => inKeyOrder(host, params, () => patch(recordApi(host), params)),
   },
 
   keys: {

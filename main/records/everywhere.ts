@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS, PARTS_BUCKET } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/answers.ts';
 import type { EverywhereOffer } from '../contract/index.ts';
-import { KEYS_LIMIT_MAX } from '../formats/params.ts';
+import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 
 /** The write quorum is two, because a majority of fifty laptops is seldom awake. */
 const EVERYWHERE = { n: 'all', w: 2 } as const;

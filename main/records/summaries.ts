@@ -9,6 +9,8 @@ import { essenceOf, readText } from '../formats/charset.ts';
 import { executePatiently } from '../engine/backoff.ts';
 import { picturesIn } from '../shared/links/pictures-in.ts';
 import type { Summary } from '../contract/summary.ts';
+import type { Phrase } from '../contract/index.ts';
+import { t } from '../shared/messages/summaries.ts';
 
 const LINE_CHARS = 140;
 const FIELD_CHARS = 40;
@@ -49,7 +51,12 @@ function lineOf(text: string, contentType: string, title: string): Omit<Summary,
   const value = /[/+]json$/.test(essenceOf(contentType)) ? parsed(text) : undefined;
   if (typeof value !== 'object' || value === null) return { line: firstWords(text, title) };
   const items = itemsIn(value);
-  return items === undefined ? { line: fieldsLine(value, title) } : { line: listLine(items), isChecklist: true };
+  const parts = items === undefined ? recordParts(value, title) : checklistParts(items);
+  return {
+    line: cut(parts.map((part) => (typeof part === 'string' ? part : part.text)).join(' · '), LINE_CHARS),
+    ...(parts.some((part) => typeof part !== 'string') && { parts }),
+    ...(items !== undefined && { isChecklist: true }),
+  };
 }
 
 /** `meetings/monday.md` → `monday`. */
@@ -64,6 +71,8 @@ function parsed(text: string): unknown {
     return undefined;
   }
 }
+
+type Part = string | Phrase;
 
 interface Item {
   readonly text: string;
@@ -86,34 +95,24 @@ function itemsIn(value: object): readonly Item[] | undefined {
   return Array.isArray(list) && list.every(isItem) ? list : undefined;
 }
 
-function listLine(items: readonly Item[]): string {
+function checklistParts(items: readonly Item[]): readonly Part[] {
+  if (items.length === 0) return [];
   const left = items.filter(({ done, text }) => !done && text.trim() !== '');
-  if (items.length === 0) return '';
-  if (left.length === 0) return items.length === 1 ? 'Done' : `All ${items.length} done`;
-  return cut(
-    `${left.length} left: ${left
-      .slice(0, FIELDS_MAX)
-      .map(({ text }) => oneLine(text))
-      .join(', ')}`,
-    LINE_CHARS,
-  );
+  if (left.length === 0) return [t.phrase('allDone', { count: items.length })];
+  const texts = left.slice(0, FIELDS_MAX).map(({ text }) => oneLine(text));
+  return [t.phrase('itemsLeft', { count: left.length, items: cut(texts.join(', '), LINE_CHARS) })];
 }
 
 /** Shows the first fields, which are usually the most important. */
-function fieldsLine(record: object, title: string): string {
-  if (Array.isArray(record)) return `${record.length} ${record.length === 1 ? 'entry' : 'entries'}`;
-  const telling = Object.entries(record).flatMap(([name, value]: [string, unknown]) => {
-    const words =
-      typeof value === 'boolean'
-        ? value
-          ? 'yes'
-          : 'no'
-        : typeof value === 'number' || typeof value === 'string'
-          ? oneLine(String(value))
-          : '';
-    return words === '' || plain(words) === title ? [] : [`${oneLine(name)}: ${cut(words, FIELD_CHARS)}`];
+function recordParts(record: object, title: string): readonly Part[] {
+  if (Array.isArray(record)) return [t.phrase('entries', { count: record.length })];
+  const parts = Object.entries(record).flatMap(([field, value]: [string, unknown]): readonly Part[] => {
+    const name = oneLine(field);
+    if (typeof value === 'boolean') return [t.phrase(value ? 'fieldYes' : 'fieldNo', { name })];
+    const text = typeof value === 'number' || typeof value === 'string' ? oneLine(String(value)) : '';
+    return text === '' || plain(text) === title ? [] : [`${name}: ${cut(text, FIELD_CHARS)}`];
   });
-  return cut(telling.slice(0, FIELDS_MAX).join(' · '), LINE_CHARS);
+  return parts.slice(0, FIELDS_MAX);
 }
 
 function firstWords(text: string, title: string): string {

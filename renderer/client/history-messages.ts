@@ -1,5 +1,5 @@
 /** Text that explains why a history is empty or incomplete. */
-import type { BucketInfo, HistoryResult, Sibling } from '../../main/contract/index.ts';
+import type { BucketInfo, HistoryResult } from '../../main/contract/index.ts';
 import { t } from './messages.ts';
 
 type Retention = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
@@ -29,14 +29,6 @@ export function historyNotes(
   return notes;
 }
 
-/** A suffix for "Brought … back" if an offline device may hold a newer version, else empty. */
-export function gapWords(
-  { gap, partial }: Pick<HistoryResult, 'gap' | 'partial'>,
-  nameOf: (member: string) => string,
-): string {
-  return gap === true ? ` ${t('restoredMaybeStale', { devices: listed((partial?.silent ?? []).map(nameOf)) })}` : '';
-}
-
 /** Explains why the history is empty. */
 export function emptyWords(
   answer: Answer,
@@ -56,11 +48,6 @@ export function emptyWords(
 
 function limitsOf({ historyVersions, historyDays }: Retention): { readonly versions: number; readonly days: number } {
   return { versions: historyVersions, days: historyDays };
-}
-
-/** The newest version that is not a deletion. Undeleting restores it. */
-export function lastValue(versions: readonly Sibling[]): Sibling | null {
-  return versions.find(({ deleted }) => !deleted) ?? null;
 }
 
 /** Formats as "Ben", "Ben and Cleo" or "Ben, Cleo and 2 more". */

@@ -29,6 +29,7 @@ export default {
     FOREIGN_RECORDS: 'Auf diesem Gerät liegen Einträge eines anderen Teams.',
     INVITE_INVALID: 'Diese Einladung ist ungültig. Prüfen Sie, ob sie vollständig und nicht abgelaufen ist.',
     INVITE_REFUSED: 'Die Einladung wurde abgelehnt.',
+    HAS_SIBLINGS: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk sein.',
@@ -99,7 +100,6 @@ export default {
       [one] einen Tag
      *[other] { $days } Tage
     } lang.`,
-    restoredMaybeStale: '(Stand dieses Geräts). Auf { $devices } liegt vielleicht eine neuere Version',
     historyOff: 'Dieser Ordner behält keine früheren Versionen',
     historyOffHint:
       'Wie viele behalten werden, ist eine Einstellung des Ordners. Was ab jetzt behalten wird, erscheint hier.',

@@ -26,6 +26,7 @@ export const t = translator('client', {
   FOREIGN_RECORDS: 'This device has records of another team.',
   INVITE_INVALID: 'This invitation is not valid. Check that it is complete and has not expired.',
   INVITE_REFUSED: 'The invitation was refused.',
+  HAS_SIBLINGS: 'This record has several versions. Merge them first.',
   INVITE_USED: 'This invitation was used already. Ask for a new one.',
   INVITER_UNREACHABLE: 'The inviting device is not reachable. It has to be on, and in the same network.',
   MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',
@@ -93,7 +94,6 @@ export const t = translator('client', {
     [one] one day
    *[other] { $days } days
   }.`,
-  restoredMaybeStale: 'as this device last had it. { $devices } may keep a newer version',
   historyOff: 'This folder keeps no earlier versions',
   historyOffHint: 'How many are kept is a setting of the folder. What is kept from now on shows here.',
   historyUnreachable: 'No earlier version at hand',

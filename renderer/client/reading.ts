@@ -1,33 +1,11 @@
-/**
- * Reads that answer as well as they can: without a quorum, with what one device has. With `here`, a value that
- * this device holds is the answer, and asks nobody; it may be marked as maybe stale, and is to be read again.
- */
-import type { Api, HistoryResult, KeyName, ReadResult } from '../../main/contract/index.ts';
-import { isCode, type Client } from './client.ts';
+/** The window's reads for special cases. The basic ones are in `main/shared/reads.ts`. */
+import type { KeyName, ReadResult } from '../../main/contract/index.ts';
+import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
+import type { Client } from './client.ts';
 
-export const NOTHING_READ: ReadResult = { context: '', siblings: [], replies: [], needed: 0, acks: 0 };
+export { NOTHING_READ, readHistory, readKey } from '../../main/shared/reads.ts';
 
-export interface ReadChoice {
-  readonly r?: 'one';
-  readonly here?: true;
-}
-
-export async function readKey(
-  client: Pick<Client, 'get'>,
-  name: KeyName,
-  choice: ReadChoice = {},
-): Promise<ReadResult> {
-  try {
-    return await client.get({ ...name, ...choice });
-  } catch (error) {
-    if (isCode(error, 'NOT_FOUND')) return NOTHING_READ;
-    if (choice.r === undefined && isCode(error, 'QUORUM_UNREACHABLE'))
-      return readKey(client, name, { ...choice, r: 'one' });
-    throw error;
-  }
-}
-
-/** The device where somebody has the key open merges first. */
+/** Asks the member to merge the siblings now, and reads again if that succeeds. */
 export async function merged(
   client: Pick<Client, 'get' | 'mergeItself'>,
   { bucket, key }: KeyName,
@@ -38,36 +16,18 @@ export async function merged(
   return isOne ? readKey(client, { bucket, key }) : read;
 }
 
-/** Where nobody who is there can tell whether the title is taken, it is written as a new one: what others have under it stays beside it. */
-export async function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<ReadResult> {
-  try {
-    return await readKey(client, to);
-  } catch (error) {
-    if (isCode(error, 'QUORUM_UNREACHABLE')) return NOTHING_READ;
-    throw error;
-  }
+/** Reads the destination of a write. An unreachable key counts as new, so any existing value survives as a sibling. */
+export function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<ReadResult> {
+  return readKey(client, to).catch(newIfUnreachable);
 }
 
-/** Earlier versions, also those beyond the number that the folder keeps. Without a quorum, what can be had; the answer names who may have more. */
-export async function readHistory(api: Pick<Api, 'history'>, { bucket, key }: KeyName): Promise<HistoryResult> {
-  const wanted = { bucket, key, withOlder: true } as const;
-  try {
-    return await api.history(wanted);
-  } catch (error) {
-    if (!isCode(error, 'QUORUM_UNREACHABLE')) throw error;
-  }
-  return api.history({ ...wanted, r: 'one' });
+/** @param isBegun The user asked for a new key, which can be written even if no owner is reachable. */
+export function readOrBegin(client: Pick<Client, 'get'>, name: KeyName, isBegun: boolean): Promise<ReadResult> {
+  const read = readKey(client, name, { here: true });
+  return isBegun ? read.catch(newIfUnreachable) : read;
 }
 
-/**
- * @param isBegun Somebody asked for this key as a new one. It can be written where nobody can tell
- * whether there is one already: without a context a write replaces nothing.
- */
-export async function readOrBegin(client: Pick<Client, 'get'>, name: KeyName, isBegun: boolean): Promise<ReadResult> {
-  try {
-    return await readKey(client, name, { here: true });
-  } catch (error) {
-    if (isBegun && isCode(error, 'QUORUM_UNREACHABLE')) return NOTHING_READ;
-    throw error;
-  }
+function newIfUnreachable(error: unknown): ReadResult {
+  if (hasCode(error, 'QUORUM_UNREACHABLE')) return NOTHING_READ;
+  throw error;
 }

@@ -1,33 +1,29 @@
-/**
- * Writes that never strand a person: with a quorum if there is one, else on this device alone with
- * hints for the others (`w=any`), which the screen then says plainly. Both attempts are one write:
- * they carry one write id, so a first attempt that reached somebody all the same makes no conflict.
- */
-import type { KeyName, Params, ReadResult, WriteResult } from '../../main/contract/index.ts';
+/** The window's writes. They use the member's offline fallback, so a user can always save. */
+import type { KeyName, Params, WriteResult } from '../../main/contract/index.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
-import { isCode, type Client } from './client.ts';
+import type { Client } from './client.ts';
 
-/** Give the write id of an attempt that failed to go on with it. */
+/** To retry a failed write, pass its write id again. */
 export async function putOrHere(client: Pick<Client, 'put'>, params: Params<'put'>): Promise<WriteResult> {
-  const put = { writeId: newWriteId(), ...params };
-  const result = await client.put(put).catch((error: unknown) => {
-    if (!isCode(error, 'QUORUM_UNREACHABLE')) throw error;
-    return client.put({ ...put, w: 'any' });
-  });
-  remember(client, params, result);
+  const result = await client.put({ writeId: newWriteId(), ...params, fallback: true });
+  rememberWrite(client, params, result);
   return result;
 }
 
-/** Whether nobody has written to a key since this window did: phones and other windows write as the same device. */
-export function isWrittenHere(client: object, name: KeyName, { context }: ReadResult): boolean {
-  return lastWrites.get(client)?.get(idOf(name)) === context;
+export function deleteOrHere(client: Pick<Client, 'delete'>, params: Params<'delete'>): Promise<WriteResult> {
+  return client.delete({ writeId: newWriteId(), ...params, fallback: true });
 }
 
-/** By client and key, the contexts of this window's last writes. */
+/** The contexts of this window's latest writes, by client and key. */
 const lastWrites = new WeakMap<object, Map<string, string>>();
 const LAST_WRITES_MAX = 1_000;
 
-function remember(client: object, name: KeyName, { context }: WriteResult): void {
+/** Identifies this window's own last write. Its author would not, since phones and other windows share the device. */
+export function lastWriteContext(client: object, name: KeyName): string | undefined {
+  return lastWrites.get(client)?.get(idOf(name));
+}
+
+export function rememberWrite(client: object, name: KeyName, { context }: WriteResult): void {
   const known = lastWrites.get(client) ?? new Map<string, string>();
   lastWrites.set(client, known);
   known.delete(idOf(name));
@@ -38,14 +34,4 @@ function remember(client: object, name: KeyName, { context }: WriteResult): void
 
 function idOf({ bucket, key }: KeyName): string {
   return JSON.stringify([bucket, key]);
-}
-
-export async function deleteOrHere(client: Pick<Client, 'delete'>, params: Params<'delete'>): Promise<WriteResult> {
-  const deletion = { writeId: newWriteId(), ...params };
-  try {
-    return await client.delete(deletion);
-  } catch (error) {
-    if (!isCode(error, 'QUORUM_UNREACHABLE')) throw error;
-  }
-  return client.delete({ ...deletion, w: 'any' });
 }

@@ -10,10 +10,11 @@ import { freeKey } from '../client/free-key.ts';
 import type { Renamed } from '../../main/shared/links/relink.ts';
 import type { Client } from '../client/client.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
-import { hasTwin, notesNaming, textOf, type Carried, type Moved, linksIn, isFile } from './relink-moved.ts';
+import { hasTwin, notesNaming, textOf, type Carried, type Moved } from './relink-moved.ts';
 import { copyRecord, moveRecord, type Copied } from './moving.ts';
 import { readKey } from '../client/reading.ts';
 import { deleteOrHere } from '../client/writing.ts';
+import { linksIn, isFile } from '../../main/shared/links/attachments.ts';
 
 type CarryClient = Pick<Client, 'get' | 'put' | 'delete' | 'getBucket' | 'keys' | 'search'>;
 

@@ -5,7 +5,7 @@ import { isSameKey } from '../../main/shared/same-key.ts';
 import type { Renamed } from '../../main/shared/links/relink.ts';
 import { encodedPart, titleOf } from '../../main/shared/links/targets.ts';
 import type { Client } from '../client/client.ts';
-import { languageOf, CONTENT_KINDS, essenceOf } from '../../main/shared/content-type.ts';
+import { languageOf } from '../../main/shared/content-type.ts';
 import { mapLimit } from '../../main/shared/each-limit.ts';
 import { questionOf } from '../../main/shared/question.ts';
 import { readKey } from '../client/reading.ts';
@@ -167,23 +167,4 @@ export async function notesNaming(
     isWhole &&= after === undefined;
   }
   return { names: [...found.values()], isWhole };
-}
-
-/** The targets of all links in the given versions. */
-export async function linksIn(versions: readonly Sibling[], name: KeyName): Promise<readonly KeyName[]> {
-  const [{ linkedNames }, { namesInRecord }] = await Promise.all([
-    import('../../main/shared/links/relink.ts'),
-    import('../../main/shared/links/record-pictures.ts'),
-  ]);
-  return versions.flatMap((version) => {
-    const text = textOf(version);
-    if (text === null) return [];
-    return languageOf(text.contentType) === 'json' ? namesInRecord(text.value, name) : linkedNames(text.value, name);
-  });
-}
-
-export function isFile(contentType: string): boolean {
-  return (
-    languageOf(contentType) === 'text' && CONTENT_KINDS.every((kind) => kind.contentType !== essenceOf(contentType))
-  );
 }

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { importCommand } from '../../main/backup/backup-line.ts';
-import { checkParams, PARAMS } from '../../main/formats/params.ts';
+import { CALLS } from '../../main/api/calls.ts';
+import { checkParams } from '../../main/formats/schemas.ts';
 import { parseStartOptions } from '../../main/device/options.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { STAMP_MAX } from '../../p2p/causality/stamp.ts';
@@ -59,7 +60,7 @@ const travels = (message: Message): void => assert.deepEqual(decodeMessage(encod
 test('WR-10 the name of a team: charter, invite', () => {
   fc.assert(
     fc.property(name, (given) => {
-      const params = letIn(() => checkParams(PARAMS.createTeam, { name: given }));
+      const params = letIn(() => checkParams(CALLS.createTeam.params, { name: given }));
       if (params === undefined) return;
       const team = foundTeam({ name: params.name, partitions: 8, founder: 'ada', nonce: new Uint8Array(16) });
       assert.deepEqual(decodeTeam(encodeTeam(team)), team);
@@ -74,7 +75,7 @@ test('WR-10 the name of a team: charter, invite', () => {
       };
       const text = encodeInvite(invite);
       assert.deepEqual(decodeInvite(text), invite);
-      letIn(() => assert.equal(checkParams(PARAMS.join, { invite: text }).invite, text));
+      letIn(() => assert.equal(checkParams(CALLS.join.params, { invite: text }).invite, text));
     }),
     RUNS,
   );
@@ -126,7 +127,7 @@ test('WR-10 what a device is called: its member record', () => {
 test('WR-10 buckets and keys: requests, facts', () => {
   fc.assert(
     fc.property(mostly('b', textAt(128)), mostly('k', textAt(1_024)), (bucketName, keyName) => {
-      const params = letIn(() => checkParams(PARAMS.placement, { bucket: bucketName, key: keyName }));
+      const params = letIn(() => checkParams(CALLS.placement.params, { bucket: bucketName, key: keyName }));
       if (params === undefined) return;
       const { bucket, key } = params;
       travels({ kind: 'read', id: 1, bucket, key, digest: false, asPrimary: true });
@@ -163,7 +164,7 @@ test('WR-10 settings of a bucket: its record', () => {
   );
   fc.assert(
     fc.property(given, (change) => {
-      const params = letIn(() => checkParams(PARAMS.setBucket, { bucket: 'b', ...change }));
+      const params = letIn(() => checkParams(CALLS.setBucket.params, { bucket: 'b', ...change }));
       if (params === undefined) return;
       const { bucket, ...settings } = params;
       const record = { bucket, version: 1, by: 'ada', settings: { ...DEFAULT_SETTINGS, ...settings } };
@@ -185,7 +186,7 @@ test('WR-10 a put: what is forwarded', () => {
   fc.assert(
     fc.property(params, (given) => {
       const put = letIn(() =>
-        checkParams(PARAMS.put, { bucket: 'b', key: 'k', value: 'v', encoding: 'utf8', ...given }),
+        checkParams(CALLS.put.params, { bucket: 'b', key: 'k', value: 'v', encoding: 'utf8', ...given }),
       );
       if (put === undefined) return;
       const { bucket, key, contentType, writeId = '', timeoutMs = 1, w = 'one' } = put;

@@ -30,7 +30,7 @@ function checkSpelling(names: Iterable<string>): void {
 }
 
 export const READ_QUERY = { r: 'quorum', sloppy: 'boolean', timeoutMs: 'number', here: 'boolean' } as const;
-export const WRITE_QUERY = { w: 'quorum', sloppy: 'boolean', timeoutMs: 'number' } as const;
+export const WRITE_QUERY = { w: 'quorum', sloppy: 'boolean', timeoutMs: 'number', fallback: 'boolean' } as const;
 
 function convert(name: string, kind: QueryType, text: string): unknown {
   switch (kind) {

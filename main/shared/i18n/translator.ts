@@ -73,6 +73,11 @@ export function inEnglish<T>(format: () => T): T {
   }
 }
 
+/** False for translations and for the pseudo-language. */
+export function isEnglish(): boolean {
+  return currentLanguage() === ENGLISH;
+}
+
 /** The BCP 47 tag of the current language. */
 export function languageTag(): string {
   return currentLanguage().tag;

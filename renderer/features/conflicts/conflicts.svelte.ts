@@ -19,6 +19,7 @@ import { allOf, carryOver, chosenCell, reduce, UNTOUCHED, type Action, type Choi
 import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
+import { hasCode } from '../../../main/shared/reads.ts';
 
 export const [getMerge, setMerge] = createContext<Merge>();
 
@@ -290,8 +291,4 @@ function dotsOf(read: ReadResult): string {
     .map(({ dot }) => dot)
     .sort()
     .join(' ');
-}
-
-function hasCode(error: unknown, code: string): boolean {
-  return typeof error === 'object' && error !== null && 'code' in error && error.code === code;
 }

@@ -4,7 +4,6 @@
  */
 import type { Api, KeyName, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { isCode } from '../../client/client.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { readTarget } from '../../client/reading.ts';
 import { toBase64 } from '../../client/base64.ts';
@@ -44,7 +43,7 @@ export async function sendFile(
       value: toBase64(await bytesOf(file)),
       encoding: 'base64',
     } as const;
-    return hereAtLeast((w) => api.put({ ...value, ...w }));
+    return api.put({ ...value, fallback: true });
   }
   const uploadId = uploadIdOf(file);
   const { fileId, partBytes, parts } = await api.beginFile({ ...name, uploadId, size: file.size });
@@ -60,13 +59,13 @@ export async function sendFile(
     const isThere = hash !== undefined && there.has(`${index} ${hash}`);
     hashes[index] = isThere
       ? hash
-      : (await hereAtLeast((w) => api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), ...w }))).hash;
+      : (await api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), fallback: true })).hash;
     onProgress((sent += bytes.length));
   };
   await eachLimit(Array(Math.ceil(file.size / partBytes)).keys(), PARTS_AT_ONCE, send);
   signal?.throwIfAborted();
   const record = { ...write, ...(await overDeletion(api, name)), ...upload, size: file.size, hashes };
-  return hereAtLeast((w) => api.putFile({ ...record, ...w }));
+  return api.putFile({ ...record, fallback: true });
 }
 
 /**
@@ -76,16 +75,6 @@ export async function sendFile(
 async function overDeletion(api: Pick<Api, 'get'>, name: KeyName): Promise<{ readonly context?: string }> {
   const { siblings, context } = await readTarget(api, name);
   return context !== '' && siblings.every(({ deleted }) => deleted) ? { context } : {};
-}
-
-/** Where too few devices are there, on this one: others get it when they return. */
-async function hereAtLeast<T>(attempt: (w: { readonly w?: 'any' }) => Promise<T>): Promise<T> {
-  try {
-    return await attempt({});
-  } catch (error) {
-    if (!isCode(error, 'QUORUM_UNREACHABLE')) throw error;
-  }
-  return attempt({ w: 'any' });
 }
 
 /** Stable for the same file. A different file with the same size and time is detected by its part hashes. */

@@ -5,6 +5,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, KeyRow, Summary } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { isEnglish, translate } from '../../../main/shared/i18n/translator.ts';
 
 /** Rows appear one at a time, so their requests are batched for this long. */
 const GATHER_MS = 40;
@@ -33,7 +34,9 @@ export class ListLines {
 
   /** Returns `undefined` until the summary is loaded. */
   of(row: Row): string | undefined {
-    return this.#lines.get(idOf(row))?.line;
+    const summary = this.#lines.get(idOf(row));
+    if (summary?.parts === undefined || isEnglish()) return summary?.line;
+    return visible(summary.parts.map((part) => (typeof part === 'string' ? part : translate(part))).join(' · '));
   }
 
   /** Returns false until the summary is loaded. */

@@ -2,6 +2,7 @@
   /** Compares two binary values by size, type and fingerprint. */
   import type { BytesFacts } from './compare.ts';
   import { sizeWords } from '../../ui/size.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** `null` for a deletion. */
@@ -10,19 +11,23 @@
   }
   let { then, now }: Props = $props();
   const rows = $derived([
-    { label: 'Then', facts: then },
-    { label: 'Now', facts: now },
+    { label: t('then'), facts: then },
+    { label: t('now'), facts: now },
   ]);
 </script>
 
 <table data-testid="history-bytes">
-  <thead><tr><td></td><th scope="col">Size</th><th scope="col">Type</th><th scope="col">Fingerprint</th></tr></thead>
+  <thead>
+    <tr>
+      <td></td><th scope="col">{t('size')}</th><th scope="col">{t('type')}</th><th scope="col">{t('fingerprint')}</th>
+    </tr>
+  </thead>
   <tbody>
     {#each rows as { label, facts } (label)}
       <tr>
         <th scope="row">{label}</th>
         {#if facts === null}
-          <td colspan="3">deleted</td>
+          <td colspan="3">{t('deletedValue')}</td>
         {:else}
           <td>{sizeWords(facts.bytes)}</td><td>{facts.contentType}</td><td class="hash">{facts.hash}</td>
         {/if}
@@ -30,7 +35,7 @@
     {/each}
   </tbody>
 </table>
-<p>These bytes cannot be shown as text. Equal fingerprints mean equal contents.</p>
+<p>{t('binaryNote')}</p>
 
 <style>
   table {

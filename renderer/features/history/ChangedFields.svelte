@@ -3,6 +3,8 @@
   import { valueWords } from './change-words.ts';
   import type { RecordSave } from './record-saves.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     save: RecordSave;
@@ -14,20 +16,28 @@
 </script>
 
 <ul data-testid="history-save">
-  {#if save.isOfMany}<li class="more">Up to then:</li>{/if}
+  {#if save.isOfMany}<li class="more">{t('upToThen')}</li>{/if}
   {#each save.fields.slice(0, SHOWN_MAX) as { path, before, after }, index (index)}
     <li>
-      <span class="name">{path === '' ? 'All of it' : visible(path)}</span>
+      <span class="name">{path === '' ? t('allOfIt') : visible(path)}</span>
       {#if after === undefined}
-        <span>removed, was <del>{visibleText(valueWords(before))}</del></span>
+        <span>
+          <Message parts={t.rich('fieldRemoved')}>
+            {#snippet value()}<del>{visibleText(valueWords(before))}</del>{/snippet}
+          </Message>
+        </span>
       {:else if before === undefined}
-        <span>new: <ins>{visibleText(valueWords(after))}</ins></span>
+        <span>
+          <Message parts={t.rich('fieldAdded')}>
+            {#snippet value()}<ins>{visibleText(valueWords(after))}</ins>{/snippet}
+          </Message>
+        </span>
       {:else}
         <span><del>{visibleText(valueWords(before))}</del> → <ins>{visibleText(valueWords(after))}</ins></span>
       {/if}
     </li>
   {/each}
-  {#if more > 0}<li class="more">and {more.toLocaleString()} more</li>{/if}
+  {#if more > 0}<li class="more">{t('andMore', { count: more })}</li>{/if}
 </ul>
 
 <style>

@@ -10,6 +10,7 @@
   import FieldsCompared from './FieldsCompared.svelte';
   import LinesCompared from './LinesCompared.svelte';
   import PageCompared from './PageCompared.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     history: KeyHistory;
@@ -27,18 +28,18 @@
   const heading = $derived.by(() => {
     const { comparison } = history;
     if (comparison === null || difference === undefined) return '';
-    if (comparison.thenDeleted && comparison.nowDeleted) return 'This was a deletion, and it is deleted now';
-    if (comparison.thenDeleted) return 'This was a deletion. All of this was written since';
-    if (comparison.nowDeleted) return 'Deleted since. This is what was there';
+    if (comparison.thenDeleted && comparison.nowDeleted) return t('deletedBoth');
+    if (comparison.thenDeleted) return t('deletedThen');
+    if (comparison.nowDeleted) return t('deletedNow');
     switch (difference.kind) {
       case 'same':
-        return comparison.type === null ? 'This is what is there now' : 'Only the type has changed since';
+        return comparison.type === null ? t('sameAsNow') : t('onlyTypeChanged');
       case 'text':
-        return `Changed since: ${difference.removed} ${difference.removed === 1 ? 'line' : 'lines'} gone, ${difference.added} new`;
+        return t('linesChanged', { removed: difference.removed, added: difference.added });
       case 'fields':
-        return `Changed since: ${difference.fields.length + difference.cut} ${difference.fields.length + difference.cut === 1 ? 'field' : 'fields'}`;
+        return t('fieldsChanged', { count: difference.fields.length + difference.cut });
       case 'bytes':
-        return 'The contents have changed since';
+        return t('contentsChanged');
     }
   });
 </script>
@@ -48,7 +49,7 @@
   class="comparison"
   role="region"
   tabindex="0"
-  aria-label="What changed since this version"
+  aria-label={t('comparisonLabel')}
   data-scrolls
   data-testid="history-comparison"
   data-kind={difference?.kind}
@@ -64,17 +65,20 @@
           data-testid="history-source"
           onclick={() => (history.isPage = !history.isPage)}
         >
-          Source <Kbd keys={['e']} />
+          {t('source')}
+          <Kbd keys={['e']} />
         </button>
       {/if}
     </div>
     <p class="legend">
-      <span><span class="mark then" aria-hidden="true">−</span> then ({then})</span>
-      <span><span class="mark now" aria-hidden="true">+</span> now</span>
+      <span><span class="mark then" aria-hidden="true">−</span> {t('legendThen', { version: then })}</span>
+      <span><span class="mark now" aria-hidden="true">+</span> {t('legendNow')}</span>
     </p>
   </div>
   {#if history.comparison !== null && history.comparison.type !== null}
-    <p class="type">Type: <del>{history.comparison.type.then}</del> → <ins>{history.comparison.type.now}</ins></p>
+    <p class="type">
+      {t('typeLabel')} <del>{history.comparison.type.then}</del> → <ins>{history.comparison.type.now}</ins>
+    </p>
   {/if}
   {#if page !== null && history.isPage}
     {#key history.chosen?.dot}<PageCompared name={history.name} {page} />{/key}

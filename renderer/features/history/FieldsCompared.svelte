@@ -4,6 +4,7 @@
   import { cellOf } from '../../../main/shared/merge/decision.ts';
   import ValueText from '../conflicts/ValueText.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     diff: FieldDiff;
@@ -15,13 +16,13 @@
   <!-- Keyed by index, because a field's name can equal another field's path. -->
   {#each diff.fields as field, index (index)}
     <li data-testid="history-field" data-path={field.path}>
-      <p class="name">{field.path === '' ? 'The whole value' : visible(field.path)}</p>
-      <div class="then"><ValueText cell={cellOf(field.before)} absentWords="not there" /></div>
-      <div class="now"><ValueText cell={cellOf(field.after)} absentWords="removed" /></div>
+      <p class="name">{field.path === '' ? t('wholeValue') : visible(field.path)}</p>
+      <div class="then"><ValueText cell={cellOf(field.before)} absentWords={t('notThere')} /></div>
+      <div class="now"><ValueText cell={cellOf(field.after)} absentWords={t('removed')} /></div>
     </li>
   {/each}
 </ul>
-{#if diff.cut > 0}<p class="cut">{diff.cut} more fields differ.</p>{/if}
+{#if diff.cut > 0}<p class="cut">{t('moreFields', { count: diff.cut })}</p>{/if}
 
 <style>
   li {

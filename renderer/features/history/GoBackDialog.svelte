@@ -14,6 +14,8 @@
   import { GoingBack, type BackPhase } from './restore.svelte.ts';
   import { besideWords } from '../../client/missed-words.ts';
   import type { Restore } from '../../context/restores.svelte.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     bucket: string;
@@ -29,32 +31,28 @@
   const SHOWN_STEP = 6;
   const HOUR_MS = 3_600_000;
   const AGO: readonly (readonly [string, number])[] = [
-    ['An hour ago', HOUR_MS],
-    ['A day ago', 24 * HOUR_MS],
-    ['A week ago', 168 * HOUR_MS],
+    [t('hourAgo'), HOUR_MS],
+    [t('dayAgo'), 24 * HOUR_MS],
+    [t('weekAgo'), 168 * HOUR_MS],
   ];
-  const BECOMES = {
-    earlier: 'as it was',
-    back: 'comes back from the trash',
-    deleted: 'goes to the trash: it came later',
-  } as const;
-  const count = (number: number): string => `${number.toLocaleString('en')} ${number === 1 ? 'record' : 'records'}`;
+  const BECOMES = { earlier: t('becomesEarlier'), back: t('becomesBack'), deleted: t('becomesDeleted') } as const;
+  const COUNTS = { earlier: 'countEarlier', back: 'countBack', deleted: 'countDeleted' } as const;
   const what = $derived(
-    keys === null ? visible(bucket) : keys.length === 1 ? visible(keys[0] ?? '') : count(keys.length),
+    keys === null ? visible(bucket) : keys.length === 1 ? visible(keys[0] ?? '') : t('records', { count: keys.length }),
   );
   const TITLES: Readonly<Record<BackPhase, string>> = {
-    choose: 'Go back to a time',
-    looking: 'Looking what was there',
-    review: 'Go back?',
-    running: 'Going back',
-    done: untrack(() => gone?.file ?? null) === null ? 'Gone back' : 'Imported',
-    undoing: 'Taking it back',
-    undone: 'Taken back',
+    choose: t('titleChoose'),
+    looking: t('titleLooking'),
+    review: t('titleReview'),
+    running: t('titleRunning'),
+    done: untrack(() => gone?.file ?? null) === null ? t('titleDone') : t('titleImported'),
+    undoing: t('titleUndoing'),
+    undone: t('titleUndone'),
   };
   /** Shows how the typed text is interpreted, including the implied time of day. */
   const hint = $derived.by(() => {
     const at = readMoment(back.time, app.clock.nowMs);
-    return typeof at === 'number' ? wholeMoment(at) : 'Such as “10 minutes ago”, “yesterday 16:40” or “last Monday”';
+    return typeof at === 'number' ? wholeMoment(at) : t('timeHint');
   });
   const beside = $derived(besideWords(back.away, (member) => app.nameOf(member)));
   let most = $state(SHOWN_STEP);
@@ -63,13 +61,21 @@
     (['earlier', 'back', 'deleted'] as const)
       .map((becomes) => ({ becomes, number: back.found.filter((one) => one.becomes === becomes).length }))
       .filter(({ number }) => number > 0)
-      .map(
-        ({ becomes, number }) =>
-          `${number.toLocaleString('en')} ${{ earlier: 'as before', back: 'back from the trash', deleted: 'to the trash' }[becomes]}`,
-      ),
+      .map(({ becomes, number }) => t(COUNTS[becomes], { count: number })),
   );
-  const named = (names: readonly string[]): string =>
-    `${names.slice(0, 20).map(visible).join(', ')}${names.length > 20 ? ` and ${names.length - 20} more` : ''}`;
+  const NAMES_MAX = 20;
+
+  function named(all: readonly string[]): string {
+    const names = all.slice(0, NAMES_MAX).map(visible).join(', ');
+    return all.length > NAMES_MAX ? t('namesAndMore', { names, count: all.length - NAMES_MAX }) : names;
+  }
+
+  const summary = $derived.by(() => {
+    const [time, count] = [wordsAt(back.at), back.found.length];
+    if (count === 0) return t.rich('nothingDifferent', { time });
+    if (counts.length === 1) return t.rich('wouldChange', { time, count });
+    return t.rich('wouldChangeInDetail', { time, count, detail: counts.join(', ') });
+  });
 
   untrack(() => void (back.phase === 'choose' && back.suggest()));
   $effect(() => void (back.phase === 'review' && untrack(() => back.describe(shown))));
@@ -104,9 +110,9 @@
 <Dialog open title={TITLES[back.phase]} step={back.phase} testid="back-dialog" onClose={close}>
   {#if back.phase === 'choose'}
     <form id="back" onsubmit={look}>
-      <p>{what} as it was then. You see what would change before anything is written.</p>
+      <p>{t('restoreIntro', { what })}</p>
       <Field
-        label="Time"
+        label={t('time')}
         bind:value={back.time}
         error={back.fault}
         {hint}
@@ -119,11 +125,13 @@
           </Button>{/each}
       </div>
       {#if back.many.length > 0}
-        <ul class="many" aria-label="Before many records changed">
+        <ul class="many" aria-label={t('bulkEdits')}>
           {#each back.many as { by, count: number, firstMs, beforeMs } (`${by} ${firstMs}`)}
             <li>
               <button type="button" data-testid="back-many" onclick={() => void back.look(beforeMs)}>
-                <span>Before {writerShort(app.writerOf(by))} changed {count(number)}</span><span class="note">
+                <span>{t('beforeBulkEdit', { name: writerShort(app.writerOf(by)), count: number })}</span><span
+                  class="note"
+                >
                   {wordsAt(beforeMs)}
                 </span>
               </button>
@@ -134,7 +142,7 @@
     </form>
   {:else if back.isRunning}
     {#if back.phase === 'looking' && keys === null}
-      <p role="status">{count(back.done)} looked through</p>
+      <p role="status">{t('scanned', { count: back.done })}</p>
     {:else}
       <Progress
         label={TITLES[back.phase]}
@@ -145,15 +153,12 @@
             ? back.found.length
             : back.written}
       />
-      <p>{count(back.done)}</p>
+      <p>{t('records', { count: back.done })}</p>
     {/if}
   {:else if back.phase === 'review'}
     <div data-testid="back-preview">
       <p>
-        <strong>{wordsAt(back.at)}:</strong>
-        {back.found.length === 0
-          ? 'nothing was different.'
-          : `${count(back.found.length)} would change${counts.length > 1 ? `: ${counts.join(', ')}` : ''}. What is there now stays in the history.`}
+        <Message parts={summary} />
       </p>
       <ul>
         {#each shown as { key, becomes } (key)}<li>
@@ -168,56 +173,54 @@
           data-testid="back-more"
           onclick={showMore}
         >
-          and {(back.found.length - shown.length).toLocaleString('en')} more
+          {t('andMore', { count: back.found.length - shown.length })}
         </button>{/if}
     </div>
   {:else if back.phase === 'done'}
     <p role="status" data-testid="back-done">
-      {count(back.written)}
       {back.file === null
-        ? `of ${visible(bucket)} as of ${wordsAt(back.at, momentWithin)}`
-        : `came into ${visible(bucket)} from ${visible(back.file)}`}.
+        ? t('restoredRecords', { count: back.written, folder: visible(bucket), time: wordsAt(back.at, momentWithin) })
+        : t('importedRecords', { count: back.written, folder: visible(bucket), file: visible(back.file) })}
     </p>
     {#if back.written > 0}<p class="note">
-        Undo gives {back.written === 1 ? 'it' : 'them'} back what was there before, except where somebody has written since.
-        You find it under Changes too, until this window is closed.
+        {t('undoNote', { count: back.written })}
       </p>{/if}
-    {#if back.undone > 0}<p>{count(back.undone)} as before.</p>{/if}
+    {#if back.undone > 0}<p>{t('undoneRecords', { count: back.undone })}</p>{/if}
     {#if back.unfinished > 0}<p data-testid="back-unfinished">
-        It ended early: {count(back.unfinished)} not finished.
+        {t('endedEarly', { count: back.unfinished })}
       </p>{/if}
     {#if back.passed.length > 0}<p data-testid="back-passed">
-        These have changed since you looked, so they stay: {named(back.passed)}
+        {t('changedSincePreview', { names: named(back.passed) })}
       </p>{/if}
   {:else}
-    <p role="status" data-testid="back-done">{count(back.undone)} as before.</p>
+    <p role="status" data-testid="back-done">{t('undoneRecords', { count: back.undone })}</p>
   {/if}
   {#if back.left.length > 0 && (back.phase === 'done' || back.phase === 'undone')}
-    <p data-testid="back-left">Somebody has changed these since, so they stay: {named(back.left)}</p>
+    <p data-testid="back-left">{t('changedSinceRestore', { names: named(back.left) })}</p>
   {/if}
   {#if back.unknown.length > 0 && (back.phase === 'review' || back.phase === 'done')}
     <p class="note" data-testid="back-unknown">
-      These stay as they are: they wait to be merged, or it is no longer known what they were then. {named(
-        back.unknown,
-      )}
+      {t('unknownThen', { names: named(back.unknown) })}
     </p>
   {/if}
   {#if beside !== '' && back.phase === 'review'}<p class="note" data-testid="back-beside">{beside}</p>{/if}
-  {#if back.trouble !== null}<p class="fault" role="alert">It broke off: {back.trouble}</p>{/if}
+  {#if back.trouble !== null}<p class="fault" role="alert">{t('brokeOff', { reason: back.trouble })}</p>{/if}
   {#snippet footer()}
     {#if back.isRunning}
-      <Button data-testid="back-stop" onclick={() => back.stop()}>Stop</Button>
+      <Button data-testid="back-stop" onclick={() => back.stop()}>{t('stop')}</Button>
     {:else if back.phase === 'choose'}
-      <Button onclick={close}>Cancel</Button>
-      <Button variant="primary" type="submit" form="back" data-testid="back-look">See what would change</Button>
+      <Button onclick={close}>{t('cancel')}</Button>
+      <Button variant="primary" type="submit" form="back" data-testid="back-look">{t('preview')}</Button>
     {:else if back.phase === 'review'}
-      <Button onclick={() => (back.phase = 'choose')}>Another time</Button>
-      <Button variant="primary" disabled={back.found.length === 0} data-testid="back-run" onclick={run}>Go back</Button>
+      <Button onclick={() => (back.phase = 'choose')}>{t('anotherTime')}</Button>
+      <Button variant="primary" disabled={back.found.length === 0} data-testid="back-run" onclick={run}>
+        {t('goBack')}
+      </Button>
     {:else}
       {#if back.phase === 'done' && back.written > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
-          Undo
+          {t('undo')}
         </Button>{/if}
-      <Button variant="primary" data-testid="back-close" onclick={close}>Close</Button>
+      <Button variant="primary" data-testid="back-close" onclick={close}>{t('close')}</Button>
     {/if}
   {/snippet}
 </Dialog>

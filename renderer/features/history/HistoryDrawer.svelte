@@ -16,6 +16,8 @@
   import { trustPorts } from './trust-ports.ts';
   import Comparison from './Comparison.svelte';
   import VersionList from './VersionList.svelte';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     bucket: string;
@@ -40,8 +42,8 @@
   const count = $derived(history.versions.length);
   const description = $derived(
     loaded === null || count === 0
-      ? `In ${visible(bucket)}`
-      : `${count === 1 ? 'One earlier version' : `${count} earlier versions`} in ${visible(bucket)}. Each was there from its time until the next change.`,
+      ? t('inFolder', { folder: visible(bucket) })
+      : t('versionCount', { count, folder: visible(bucket) }),
   );
 
   async function restore(): Promise<void> {
@@ -71,57 +73,57 @@
   }
 </script>
 
-<Drawer title={`History of ${visible(entryKey)}`} {description} {onkeydown} testid="history" {onClose}>
+<Drawer title={t('historyTitle', { name: visible(entryKey) })} {description} {onkeydown} testid="history" {onClose}>
   {#if history.error !== null && loaded !== null}
-    <Banner tone="warn" testid="history-stale"><strong>This may be old.</strong> {history.error}</Banner>
+    <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.error}</Banner>
   {/if}
   {#each notes as note (note.kind)}
     <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.words}</Banner>
   {/each}
   {#if history.unfinished !== null}
     <Banner tone="warn" testid="history-unfinished">
-      <strong>Not all versions are back.</strong> What was there before is still there, beside those that are.
+      <strong>{t('notAllBack')}</strong>
+      {t('notAllBackDetail')}
       {#snippet actions()}<Button
           busy={history.restoring}
           data-testid="history-go-on"
           onclick={() => void history.goOn()}
         >
-          Go on
+          {t('resume')}
         </Button>{/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
+    {@const writers = new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
-      <strong>Merged by itself.</strong>
-      {listed([...new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))])} changed different
-      places at the same time.
+      <Message parts={t.rich('autoMerged', { names: listed([...writers]) })} />
       {#snippet actions()}<Button
           busy={history.restoring}
           data-testid="history-apart"
           onclick={() => void history.takeApart()}
         >
-          Take it apart
+          {t('takeApart')}
         </Button>{/snippet}
     </Banner>
   {/if}
   {#if history.currentCount > 1}
     <Banner tone="conflict" testid="history-conflict">
-      {history.currentCount} versions are there at once now. The newest is compared here; restoring replaces all {history.currentCount}.
+      {t('siblingsNow', { count: history.currentCount })}
     </Banner>
   {/if}
   {#if loaded === null && history.error !== null}
-    <EmptyState title="The history cannot be read now" text={history.error}>
+    <EmptyState title={t('historyUnreadable')} text={history.error}>
       {#snippet icon()}<TriangleAlert />{/snippet}
       {#snippet action()}<Button
           busy={history.loading}
           data-testid="history-retry"
           onclick={() => void history.refresh()}
         >
-          Try again
+          {t('tryAgain')}
         </Button>{/snippet}
     </EmptyState>
   {:else if loaded === null}
-    <div class="loading"><Spinner label="Asking those who keep it" /></div>
+    <div class="loading"><Spinner label={t('loadingHistory')} /></div>
   {:else if count === 0}
     <EmptyState title={empty?.title ?? ''} text={empty?.text ?? ''}>
       {#snippet icon()}<History />{/snippet}
@@ -132,7 +134,13 @@
       <Comparison {history} />
     </div>
     <footer>
-      <p class="keys"><Kbd keys={['j']} /> <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to go back</p>
+      <p class="keys">
+        <Message parts={t.rich('historyKeys')}>
+          {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
+              keys={['r']}
+            />{/snippet}
+        </Message>
+      </p>
       <Button
         variant="primary"
         busy={history.restoring}
@@ -140,7 +148,7 @@
         data-testid="history-restore"
         onclick={() => void restore()}
       >
-        <RotateCcw aria-hidden="true" />Go back to this
+        <RotateCcw aria-hidden="true" />{t('restoreThis')}
       </Button>
     </footer>
   {/if}

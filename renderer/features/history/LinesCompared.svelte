@@ -3,19 +3,20 @@
   import { WrapText } from '@lucide/svelte';
   import type { LineDiff } from './line-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     diff: LineDiff;
   }
   let { diff }: Props = $props();
   const SIGNS = { same: ' ', removed: '−', added: '+' } as const;
-  const WORDS = { same: '', removed: 'gone: ', added: 'new: ' } as const;
+  const WORDS = { same: '', removed: `${t('lineRemoved')} `, added: `${t('lineAdded')} ` };
 </script>
 
 <div class="lines" data-testid="history-lines">
   {#each diff.rows as row, index (index)}
     {#if row.kind === 'fold'}
-      <div class="fold"><WrapText size={13} aria-hidden="true" />{row.lines} equal lines</div>
+      <div class="fold"><WrapText size={13} aria-hidden="true" />{t('equalLines', { count: row.lines })}</div>
     {:else}
       <div class={['line', row.kind]} data-kind={row.kind}>
         <span class="number">{row.line}</span>
@@ -31,7 +32,7 @@
     {/if}
   {/each}
 </div>
-{#if diff.cut > 0}<p class="cut">{diff.cut} more lines are not shown.</p>{/if}
+{#if diff.cut > 0}<p class="cut">{t('moreLines', { count: diff.cut })}</p>{/if}
 
 <style>
   .lines {

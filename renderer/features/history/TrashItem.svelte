@@ -7,6 +7,8 @@
   import { writerShort, writerWords } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     row: DeletedRow;
@@ -20,8 +22,12 @@
   const app = getApp();
   const refusal = $derived(trash.refusalOf(row));
   const writer = $derived(app.writerOf(row.writtenBy));
-  const by = $derived(row.writtenBy === app.status?.memberId ? 'you' : writerWords(writer));
+  const by = $derived(
+    row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerWords(writer) }),
+  );
 </script>
+
+{#snippet hidden(text: string)}<span class="visually-hidden">{text}</span>{/snippet}
 
 <div
   class={['row', { selected: isSelected }]}
@@ -33,11 +39,11 @@
   <div class="words">
     <span class="name">{visible(row.key)}</span>
     <span class="by">
-      {showsFolder ? `${visible(row.bucket)} · ` : ''}Deleted by {by} · <RelativeTime at={row.writtenAt} />
+      {showsFolder ? `${visible(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
     </span>
   </div>
   <Button variant="ghost" data-testid="trash-history" onclick={onLook}>
-    <History aria-hidden="true" />History<span class="visually-hidden"> of {visible(row.key)}</span>
+    <History aria-hidden="true" /><Message parts={t.rich('rowHistory', { name: visible(row.key) })} {hidden} />
   </Button>
   <Button
     busy={trash.isBringing(row)}
@@ -45,7 +51,7 @@
     data-testid="trash-undelete"
     onclick={() => void trash.undelete(row)}
   >
-    <RotateCcw aria-hidden="true" />Bring back<span class="visually-hidden"> {visible(row.key)}</span>
+    <RotateCcw aria-hidden="true" /><Message parts={t.rich('rowUndelete', { name: visible(row.key) })} {hidden} />
   </Button>
   {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}
 </div>
@@ -82,5 +88,14 @@
     grid-column: 2 / -1;
     color: var(--warn);
     font-size: var(--size-s);
+  }
+  @media (max-width: 37.4375rem) {
+    .row {
+      grid-template-columns: auto minmax(0, 1fr);
+    }
+    .row > :global(button) {
+      grid-column: 2;
+      justify-self: start;
+    }
   }
 </style>

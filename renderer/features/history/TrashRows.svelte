@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import TrashItem from './TrashItem.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     trash: TeamTrash;
@@ -28,7 +29,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-<div class="frame" tabindex="0" role="region" aria-label="Trash" data-testid="trash-rows">
+<div class="frame" tabindex="0" role="region" aria-label={t('trash')} data-testid="trash-rows">
   <Virtualizer
     bind:this={list}
     data={trash.rows}
@@ -44,9 +45,11 @@
   {#if trash.hasMore}
     <p class="more">
       <span>
-        Looked through {trash.seen.toLocaleString()} notes so far.{#if trash.error !== null}&nbsp;{trash.error}{/if}
+        {t('scannedSoFar', { count: trash.seen })}{#if trash.error !== null}&nbsp;{trash.error}{/if}
       </span>
-      <Button busy={trash.loading} data-testid="trash-more" onclick={() => void trash.loadMore()}>Look further</Button>
+      <Button busy={trash.loading} data-testid="trash-more" onclick={() => void trash.loadMore()}>
+        {t('lookFurther')}
+      </Button>
     </p>
   {/if}
 </div>

@@ -15,6 +15,8 @@
   import HistoryDrawer from './HistoryDrawer.svelte';
   import TrashRows from './TrashRows.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     /** `undefined` for all folders. */
@@ -52,15 +54,15 @@
     app.actions.offer([
       {
         id: 'bring-back',
-        label: 'Bring the chosen note back',
-        detail: 'Trash',
+        label: t('undeleteSelected'),
+        detail: t('trash'),
         can: () => chosen !== undefined,
         run: () => void (chosen !== undefined && trash.undelete(chosen)),
       },
       {
         id: 'deleted-history',
-        label: 'History of the chosen note',
-        detail: 'Trash',
+        label: t('historyOfSelected'),
+        detail: t('trash'),
         can: () => chosen !== undefined,
         run: () => (looking = chosen ?? null),
       },
@@ -69,7 +71,6 @@
 
   const folders = $derived([...new Set([...app.allBuckets, ...(bucket === undefined ? [] : [bucket])])]);
   const count = $derived(trash.rows.length);
-  const progress = $derived(`Looked through ${trash.seen.toLocaleString()} ${trash.seen === 1 ? 'note' : 'notes'}`);
 </script>
 
 <svelte:window {onkeydown} />
@@ -77,59 +78,67 @@
 <div class="trash" data-testid="trash">
   <header>
     {#if bucket !== undefined}
-      <a href={hrefOf(back)} aria-label={`Back to ${visible(bucket)}`} title="Back (d)" data-testid="trash-back">
+      <a
+        href={hrefOf(back)}
+        aria-label={t('backToFolder', { folder: visible(bucket) })}
+        title={t('backShortcut')}
+        data-testid="trash-back"
+      >
         <ArrowLeft size={16} aria-hidden="true" />
       </a>
     {/if}
     <div class="words">
-      <h1>Trash</h1>
-      <p>What is deleted is gone for everybody, and can be brought back for about 30 days.</p>
+      <h1>{t('trash')}</h1>
+      <p>{t('trashIntro')}</p>
     </div>
     {#if app.allBuckets.length > 1 || bucket !== undefined}
       <label>
-        <span class="visually-hidden">Folder</span>
+        <span class="visually-hidden">{t('folder')}</span>
         <select
           value={bucket ?? ''}
           onchange={({ currentTarget: { value } }) =>
             app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })}
           data-testid="trash-folder"
         >
-          <option value="">All folders</option>
+          <option value="">{t('allFolders')}</option>
           {#each folders as folder (folder)}<option value={folder}>{visible(folder)}</option>{/each}
         </select>
       </label>
     {/if}
     {#if count > 0}<p class="keys">
-        <Kbd keys={['j']} />
-        <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to bring back, <Kbd keys={['Enter']} /> for the history
+        <Message parts={t.rich('trashKeys')}>
+          {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet undelete()}<Kbd
+              keys={['r']}
+            />{/snippet}{#snippet open()}<Kbd keys={['Enter']} />{/snippet}
+        </Message>
       </p>{/if}
   </header>
   {#if count > 0}
     <TrashRows {trash} showsFolder={bucket === undefined} onLook={(row) => (looking = row)} />
   {:else if trash.loading || trash.error !== null}
     <Unanswered
-      waiting={trash.seen === 0 ? 'Looking for what was deleted…' : `${progress}…`}
-      title="The trash could not be read"
+      waiting={trash.seen === 0 ? t('loadingTrash') : t('scanning', { count: trash.seen })}
+      title={t('trashUnreadable')}
       trouble={trash.error}
       onRetry={() => void trash.reload()}
       busy={trash.loading}
     />
   {:else if trash.hasMore}
-    <EmptyState title="Nothing deleted so far" text={`${progress}; there are more.`}>
+    <EmptyState title={t('nothingDeletedYet')} text={t('scannedWithMore', { count: trash.seen })}>
       {#snippet icon()}<Trash2 />{/snippet}
       {#snippet action()}<Button data-testid="trash-more" onclick={() => void trash.loadMore()}>
-          Look further
+          {t('lookFurther')}
         </Button>{/snippet}
     </EmptyState>
   {:else}
-    <EmptyState title="The trash is empty" text="What somebody deletes waits here, to be brought back.">
+    <EmptyState title={t('trashEmpty')} text={t('trashEmptyDetail')}>
       {#snippet icon()}<Trash2 />{/snippet}
     </EmptyState>
   {/if}
   {#if trash.isPartial}
     <p class="partial" role="status" data-testid="trash-partial">
       <TriangleAlert size={14} aria-hidden="true" />
-      Something may be missing: it is on devices that are away now.
+      {t('trashPartial')}
     </p>
   {/if}
 </div>

@@ -7,6 +7,7 @@
   import type { KeyHistory } from './key-history.svelte.ts';
   import ChangedFields from './ChangedFields.svelte';
   import { writerOf, writerShort, writerWords } from '../../client/writer.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     history: KeyHistory;
@@ -18,11 +19,14 @@
 
 <div class="versions">
   {#if history.current !== null}
+    {@const name = writerWords(writerOf(history.current))}
     <div class="now" data-testid="history-now">
-      <strong>Now</strong>
+      <strong>{t('now')}</strong>
       <span>
-        {history.isDeleted ? 'deleted by' : ''}
-        {writerWords(writerOf(history.current))}, {momentWords(history.current.writtenAt, app.clock.nowMs)}
+        {history.isDeleted ? t('currentDeletedBy', { name }) : name}, {momentWords(
+          history.current.writtenAt,
+          app.clock.nowMs,
+        )}
       </span>
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
     </div>
@@ -31,7 +35,7 @@
     class="list"
     role="listbox"
     tabindex="0"
-    aria-label="Earlier versions, newest first"
+    aria-label={t('earlierVersions')}
     aria-activedescendant={`version-${history.index}`}
     data-testid="history-versions"
     {@attach (node) => node.focus({ preventScroll: true })}
@@ -56,9 +60,9 @@
         <span class="when">{momentWords(version.writtenAt, app.clock.nowMs)}</span>
         <span class="who" title={writerWords(writerOf(version))}>{writerWords(writerOf(version))}</span>
         {#if version.origin === 'merged'}<span class="merged">
-            <GitMerge size={13} aria-hidden="true" />Merged by itself
+            <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
           </span>{/if}
-        {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />Deletion</span>{/if}
+        {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />{t('deletion')}</span>{/if}
         {#if save !== undefined}<ChangedFields {save} />{/if}
       </div>
     {/each}

@@ -2,6 +2,7 @@
 import type { Sibling } from '../../../main/contract/index.ts';
 import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
 import { compare } from './compare.ts';
+import { t } from './messages.ts';
 
 const FIELDS_MAX = 3;
 const CHARS_MAX = 40;
@@ -14,24 +15,20 @@ export function changeWords(then: Sibling, now: Sibling | null): string {
         .slice(0, FIELDS_MAX)
         .map(({ path, before, after }) => `${path}: ${valueWords(after)} → ${valueWords(before)}`);
       const more = difference.fields.length + difference.cut - shown.length;
-      return `${shown.join(' · ')}${more > 0 ? ` · ${more} more` : ''}`;
+      return (more > 0 ? [...shown, t('moreChanges', { count: more })] : shown).join(' · ');
     }
     case 'text': {
       const parts = [
-        difference.removed > 0 && `${lines(difference.removed)} back`,
-        difference.added > 0 && `${lines(difference.added)} gone`,
+        difference.removed > 0 && t('linesBack', { count: difference.removed }),
+        difference.added > 0 && t('linesGone', { count: difference.added }),
       ];
       return parts.filter((part) => part !== false).join(', ');
     }
     case 'bytes':
-      return 'the file that was there';
+      return t('earlierFile');
     case 'same':
-      return type === null ? 'as it is now' : 'another type';
+      return type === null ? t('asItIsNow') : t('anotherType');
   }
-}
-
-function lines(count: number): string {
-  return count === 1 ? '1 line' : `${count} lines`;
 }
 
 /** Formats a JSON value for display, without quotes or brackets. */
@@ -42,11 +39,11 @@ export function valueWords(value: Json | undefined, charsMax = CHARS_MAX): strin
 }
 
 function wordsOf(value: Json | undefined): string {
-  if (value === undefined) return 'none';
-  if (value === null || value === '') return 'empty';
-  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (value === undefined) return t('valueNone');
+  if (value === null || value === '') return t('valueEmpty');
+  if (typeof value === 'boolean') return value ? t('valueYes') : t('valueNo');
   if (typeof value !== 'object') return String(value);
-  if (isArray(value)) return value.length === 0 ? 'empty' : value.map(wordsOf).join(', ');
+  if (isArray(value)) return value.length === 0 ? t('valueEmpty') : value.map(wordsOf).join(', ');
   const fields = Object.keys(value).map((name) => `${name} ${wordsOf(member(value, name))}`);
-  return fields.length === 0 ? 'empty' : fields.join(', ');
+  return fields.length === 0 ? t('valueEmpty') : fields.join(', ');
 }

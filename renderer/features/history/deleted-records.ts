@@ -1,51 +1,59 @@
-/** Records that were deleted together. They come back, and go again, as often as somebody likes; what has changed in between stays. */
+/** The undo step for records that were deleted together. Redo skips records that have changed in the meantime. */
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import { alike, kindOf } from '../../../main/shared/merge/versions.ts';
 import { takeBack, undoOfWrite } from './restoring.ts';
 import type { Undo } from '../conflicts/model/saving.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { isCode, messageOf, type Client } from '../../client/client.ts';
+import { messageOf, type Client } from '../../client/client.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
 import { notify } from '../../ui/notices.ts';
-import { readKey } from '../../client/reading.ts';
-import { deleteOrHere } from '../../client/writing.ts';
+import { t } from './messages.ts';
+import { lastWriteContext } from '../../client/writing.ts';
+import { NOTHING_READ, readKey, hasCode } from '../../../main/shared/reads.ts';
 
-const ELSEWHERE =
-  'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.';
 const AT_ONCE = 8;
 
 export interface Deleted {
   readonly name: KeyName;
-  /** What stood there. */
+  /** The versions that the deletion replaced. */
   readonly was: readonly Sibling[];
   readonly undo: Undo;
 }
 
-type DeletingClient = Pick<Client, 'get' | 'put' | 'delete'>;
+type DeletingClient = Pick<Client, 'get' | 'put' | 'delete' | 'deleteRecord'>;
 
 interface DeletingPorts {
   readonly client: DeletingClient;
-  /** Knows what is typed in records here. */
+  /** Saves or discards unsaved edits of the record. */
   readonly moves: Pick<Moves, 'settle' | 'abandon'>;
 }
 
 interface DeletedPorts extends DeletingPorts {
-  /** They are gone once more. */
+  /** Called after a redo has deleted these records again. */
   readonly onGone: (names: readonly KeyName[]) => void;
 }
 
-/** @param read What the deletion covers. @throws Error where it would cover nothing. */
-export async function deleteRead({ client, moves }: DeletingPorts, name: KeyName, read: ReadResult): Promise<Deleted> {
-  // A deletion without a context covers nothing: the record would be back with the device that has it.
-  if (read.context === '' && read.maybeStale === true) throw new Error(ELSEWHERE);
-  const deleted = await deleteOrHere(client, { ...name, context: read.context });
+/** @param seen The state that the user saw, or `null` if it could not be read. */
+export async function deleteSeen(
+  { client, moves }: DeletingPorts,
+  name: KeyName,
+  seen: ReadResult | null,
+): Promise<Deleted> {
+  // Edits that this window saved after the confirmation opened are deleted too.
+  const ownContext = lastWriteContext(client, name);
+  const { write, replaced = seen ?? NOTHING_READ } = await client.deleteRecord({
+    ...name,
+    ...(seen !== null &&
+      seen.context !== '' && { seen: { context: seen.context, dots: seen.siblings.map(({ dot }) => dot) } }),
+    ...(ownContext !== undefined && { ownContext }),
+  });
   moves.abandon(name);
-  return { name, was: read.siblings, undo: undoOfWrite(name, read, deleted, null) };
+  return { name, was: replaced.siblings, undo: undoOfWrite(name, replaced, write, null) };
 }
 
 export function whyNotDeleted(error: unknown): string {
-  return isCode(error, 'QUORUM_UNREACHABLE') ? ELSEWHERE : messageOf(error);
+  return hasCode(error, 'QUORUM_UNREACHABLE') ? t('deleteOffline') : messageOf(error);
 }
 
 export class DeletedRecords implements RecordStep {
@@ -57,7 +65,7 @@ export class DeletedRecords implements RecordStep {
     [this.#ports, this.#gone] = [ports, gone];
   }
 
-  /** Once, however often it is called. */
+  /** Concurrent calls undelete each record only once. */
   async undo(): Promise<null> {
     const taking = this.#gone;
     this.#gone = [];
@@ -65,12 +73,12 @@ export class DeletedRecords implements RecordStep {
     await eachLimit(taking, AT_ONCE, async (one) => {
       await takeBack(this.#ports.client, one.undo).catch(() => failed.push(one));
     });
-    // The notice offers another try at any time: others may have gone again meanwhile.
+    // Append, because a redo may have deleted other records in the meantime.
     this.#gone = [...this.#gone, ...failed];
     this.#back = [...this.#back, ...taking.filter((one) => !failed.includes(one))];
     if (failed.length > 0)
-      notify('error', `Could not bring ${countWords(failed)} back.`, {
-        label: 'Try again',
+      notify('error', t('undeleteFailed', countAndName(failed)), {
+        label: t('tryAgain'),
         onClick: () => void this.undo(),
       });
     return null;
@@ -84,7 +92,8 @@ export class DeletedRecords implements RecordStep {
     await eachLimit(taking, AT_ONCE, async (one) => {
       await this.#deleteAgain(one).then(
         (deleted) => deleted !== null && gone.push(deleted),
-        (error: unknown) => stayed.push(`${visible(one.name.key)} stays: ${whyNotDeleted(error)}`),
+        (error: unknown) =>
+          stayed.push(t('recordStays', { name: visible(one.name.key), reason: whyNotDeleted(error) })),
       );
     });
     this.#gone = [...this.#gone, ...gone];
@@ -92,43 +101,39 @@ export class DeletedRecords implements RecordStep {
     const [first, ...others] = stayed;
     if (first === undefined)
       return gone.length === 0 ? null : { tone: 'success', text: deletedWords(gone), step: this };
-    const more =
-      others.length === 0 ? '' : ` ${others.length.toLocaleString()} more ${others.length === 1 ? 'stays' : 'stay'}.`;
+    const more = others.length === 0 ? '' : ` ${t('moreStay', { count: others.length })}`;
     return gone.length === 0
       ? { tone: 'info', text: first + more }
       : { tone: 'info', text: `${deletedWords(gone)}. ${first}${more}`, step: this };
   }
 
-  /** @returns `null` where somebody else has deleted it: that is theirs to take back. */
+  /** Returns `null` if another user has already deleted the record, so that an undo here does not revert their deletion. */
   async #deleteAgain({ name, was }: Deleted): Promise<Deleted | null> {
     const { client, moves } = this.#ports;
     await moves.settle(name);
     const read = await readKey(client, name);
     if (read.siblings.every(({ deleted }) => deleted)) return null;
-    if (!isSame(was, read.siblings)) throw new Error('it has been changed since.');
-    return deleteRead(this.#ports, name, read);
+    if (!isSame(was, read.siblings)) throw new Error(t('changedSince'));
+    return deleteSeen(this.#ports, name, read);
   }
 }
 
-export function deletedWords(gone: readonly Pick<Deleted, 'name'>[]): string {
-  return `Deleted ${countWords(gone)}`;
+export function deletedWords(gone: readonly Deleted[]): string {
+  return t('deleted', countAndName(gone));
 }
 
-function countWords(records: readonly Pick<Deleted, 'name'>[]): string {
-  const [only, ...others] = records;
-  return only !== undefined && others.length === 0
-    ? visible(only.name.key)
-    : `${records.length.toLocaleString()} records`;
+function countAndName(records: readonly Deleted[]): { readonly count: number; readonly name: string } {
+  return { count: records.length, name: visible(records[0]?.name.key ?? '') };
 }
 
-/** The same versions, whoever wrote them, and in whatever order. */
+/** Compares contents only, ignoring authors and order. */
 function isSame(was: readonly Sibling[], now: readonly Sibling[]): boolean {
   const kind = kindOf([...was, ...now]);
   const count = (versions: readonly Sibling[]): number => alike(versions, kind).length;
   return count(was) === count(now) && count([...was, ...now]) === count(now);
 }
 
-/** Records that came or went as a whole. Each direction says what there is to say of it. */
+/** An undo step that creates or deletes whole records. Both directions return the notice to show. */
 export interface RecordStep {
   undo(): Promise<StepResult | null>;
   redo(): Promise<StepResult | null>;

@@ -1,33 +1,34 @@
 /**
- * Deleting asks once, with the titles in view, and covers what was there then: what others write before the answer
- * stays beside the deletion. All of it can be taken back at once.
+ * State of the delete confirmation. It reads the records when it opens, so that a version written before the user
+ * confirms survives the deletion. One undo reverts all of it.
  */
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { deletedWords, DeletedRecords, deleteRead, whyNotDeleted, type Deleted } from './deleted-records.ts';
+import { deletedWords, DeletedRecords, deleteSeen, whyNotDeleted, type Deleted } from './deleted-records.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../client/reading.ts';
-import { isWrittenHere } from '../../client/writing.ts';
+import { t } from './messages.ts';
 
 const AT_ONCE = 8;
 
-/** Where the question was asked, something else may be meant, or done afterwards. */
+/** Options of the caller that opens the confirmation. */
 export interface AskedThere {
+  /** An alternative action to offer, such as clearing cells. */
   readonly instead?: { readonly label: string; readonly run: () => void };
-  /** Some are gone, perhaps not for the first time. */
+  /** Called after the deletion and after each redo. */
   readonly onGone?: (names: readonly KeyName[]) => void;
-  /** Some are deleted. @returns what the notice does that offers to take it back. */
+  /** Receives the undo step. Returns the action for the notice's Undo button. */
   readonly onDeleted?: (step: DeletedRecords) => () => void;
 }
 
 export class Deletion {
   readonly #app: App;
   #there: AskedThere = {};
-  /** What was there when it asked; `null` where that could not be read. */
+  /** Each record as it was when the confirmation opened, or `null` if the read failed. */
   #seen: Promise<ReadonlyMap<KeyName, ReadResult | null>> = Promise.resolve(new Map());
   #isStopped = false;
-  /** Those that are still to go; `null`: nobody is asked. */
+  /** The records to delete, or `null` while the confirmation is closed. */
   asked = $state.raw<readonly KeyName[] | null>(null);
   instead = $state.raw<AskedThere['instead']>(undefined);
   busy = $state(false);
@@ -55,13 +56,12 @@ export class Deletion {
     this.#seen = this.#look(names);
   }
 
-  /** While some are being deleted, the others stay. */
+  /** Closes the confirmation, or stops a running deletion before the remaining records. */
   cancel(): void {
     if (this.busy) this.#isStopped = true;
     else this.asked = null;
   }
 
-  /** What else the question could have meant. */
   doInstead(): void {
     if (this.busy) return;
     this.asked = null;
@@ -84,14 +84,14 @@ export class Deletion {
       this.done += 1;
     });
     const [first] = stayed;
-    // Those that somebody has stopped are asked about no more.
+    // The confirmation stays open for failed records only, not for those skipped by a stop.
     this.asked = first === undefined ? null : stayed.map(({ name }) => name);
     this.error =
       first === undefined
         ? null
         : names.length === 1
           ? first.why
-          : `${stayed.length.toLocaleString()} of ${names.length.toLocaleString()} ${stayed.length === 1 ? 'is' : 'are'} still there. ${first.why}`;
+          : t('stillThere', { count: stayed.length, total: names.length, reason: first.why });
     this.busy = false;
     if (deleted.size === 0) return;
     for (const name of names) if (deleted.has(name)) onDone(name);
@@ -107,15 +107,9 @@ export class Deletion {
     return seen;
   }
 
-  /** The last letters that were typed here are saved after it has asked, and go along. */
-  #covered(name: KeyName, seen: ReadResult | null, now: ReadResult): ReadResult {
-    if (seen === null || seen.context === '' || isWrittenHere(this.#app.client, name, now)) return now;
-    return now.siblings.every(({ dot }) => seen.siblings.some((one) => one.dot === dot)) ? now : seen;
-  }
-
   async #delete(name: KeyName, seen: ReadResult | null): Promise<Deleted> {
     await this.#app.moves.settle(name);
-    return deleteRead(this.#app, name, this.#covered(name, seen, await readKey(this.#app.client, name)));
+    return deleteSeen(this.#app, name, seen);
   }
 
   #announce(gone: readonly Deleted[]): void {
@@ -123,7 +117,7 @@ export class Deletion {
     const { onGone = () => undefined, onDeleted } = this.#there;
     const step = new DeletedRecords({ client, moves, onGone }, gone);
     const undo = onDeleted?.(step) ?? (() => void step.undo());
-    notify('success', deletedWords(gone), { label: 'Undo', onClick: undo });
+    notify('success', deletedWords(gone), { label: t('undo'), onClick: undo });
     onGone(gone.map(({ name }) => name));
   }
 }

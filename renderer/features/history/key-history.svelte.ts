@@ -5,29 +5,25 @@ import type {
   BucketInfo,
   HistoryResult,
   KeyName,
-  Params,
   ReadResult,
   Sibling,
-  WriteResult,
+  UndeletedKey,
 } from '../../../main/contract/index.ts';
 import { compare } from './compare.ts';
 import { recordSaves } from './record-saves.ts';
 import { momentWithin } from '../../client/timestamps.ts';
-import { restore, takeAllBack, takeBack, type RestoreApi } from './restoring.ts';
+import { takeBack, type RestoreApi, deleteAgain, undoOfWrite } from './restoring.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
 import { isChange, isCode, messageOf } from '../../client/client.ts';
-import { bringFilesBack } from './linked-files.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
-import { NOTHING_READ, readHistory } from '../../client/reading.ts';
 import { newest } from '../../client/sibling.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
+import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.ts';
 
 export interface HistoryPorts {
-  readonly api: RestoreApi & Pick<Api, 'history' | 'getBucket'>;
-  /** The key as well as it can be read now. */
-  readonly read: (name: KeyName) => Promise<ReadResult>;
-  /** Writes with a quorum, or here alone where there is none. */
-  readonly put: (params: Params<'put'>) => Promise<WriteResult>;
+  readonly api: RestoreApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion'>;
+
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
   /** Called after a restore or its undo has written the key. */
@@ -103,12 +99,14 @@ export class KeyHistory {
 
   readonly refresh = oneAtATime(async () => {
     this.loading = true;
-    const { api, read } = this.#ports;
+    const { api } = this.#ports;
     try {
       const [history, found, kept] = await Promise.all([
         readHistory(api, this.name),
         // If the only copy of the current version is damaged, an earlier version can still be restored.
-        read(this.name).catch((error: unknown) => (isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error))),
+        readKey(api, this.name).catch((error: unknown) =>
+          isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error),
+        ),
         api.getBucket({ bucket: this.name.bucket }).catch(() => null),
       ]);
       this.loaded = { history, current: found ?? NOTHING_READ, kept };
@@ -158,7 +156,7 @@ export class KeyHistory {
     this.#chosen = this.versions[bounded] ?? null;
   }
 
-  /** Gives the versions back that a member merged by itself; they wait for people from then on. */
+  /** Undoes an automatic merge. The restored siblings must then be merged by hand. */
   async takeApart(): Promise<void> {
     const { loaded, current } = this;
     const merge = loaded?.history.merge;
@@ -173,26 +171,23 @@ export class KeyHistory {
     );
   }
 
-  /** Writes what is left of versions that were being brought back. */
+  /** Resumes an interrupted undo. */
   async goOn(): Promise<void> {
     if (this.unfinished !== null) await this.#bringBack(this.unfinished);
   }
 
-  /** @param files That had come back with the version. */
-  async #bringBack(undo: Undo, files: readonly Undo[] = []): Promise<void> {
+  /** @param files Attachments that the restore undeleted. */
+  async #bringBack(undo: Undo, files: readonly UndeletedKey[] = []): Promise<void> {
     const { api, announce, onWritten } = this.#ports;
     this.restoring = true;
     try {
       await takeBack(api, undo, (left) => this.#keep(left));
       this.#keep(null);
       onWritten();
-      // One that stays is listed in its folder.
-      await takeAllBack(api, files).catch(() => undefined);
+      // A file that cannot be deleted again simply stays in its folder.
+      await deleteAgain(api, files).catch(() => undefined);
     } catch (error) {
-      announce(
-        'error',
-        `${this.unfinished === null ? 'Nothing was brought back' : 'Not all versions are back'}: ${messageOf(error)}`,
-      );
+      announce('error', t(this.unfinished === null ? 'nothingBack' : 'partlyBack', { reason: messageOf(error) }));
     } finally {
       this.restoring = false;
     }
@@ -202,25 +197,30 @@ export class KeyHistory {
   async restore(): Promise<boolean> {
     const { chosen, loaded } = this;
     if (chosen === null || loaded === null || !this.canRestore) return false;
-    const { announce, onWritten, put } = this.#ports;
-    const { key } = this.name;
+    const { api, announce, onWritten } = this.#ports;
+    const { context } = loaded.current;
+    const content = { value: chosen.value ?? '', encoding: chosen.encoding, contentType: chosen.contentType };
+    const name = visible(this.name.key);
     this.restoring = true;
     try {
-      const { result, undo } = await restore(put, this.name, chosen, loaded.current);
-      const files = await bringFilesBack(this.#ports, this.name, chosen);
+      const { write, undeleted } = await api.restoreVersion({
+        ...this.name,
+        ...content,
+        ...(context !== '' && { context }),
+        ...(chosen.text && { text: chosen.text.value }),
+        fallback: true,
+      });
       announce(
         'success',
-        result.siblings > 1
-          ? `Restored ${visible(key)} beside a newer version: both are kept to be merged`
-          : `Restored ${visible(key)} as of ${momentWithin(chosen.writtenAt, Date.now())}`,
-        () => {
-          void this.#bringBack(undo, files);
-        },
+        write.siblings > 1
+          ? t('restoredBeside', { name })
+          : t('restored', { name, time: momentWithin(chosen.writtenAt, Date.now()) }),
+        () => void this.#bringBack(undoOfWrite(this.name, loaded.current, write, content), undeleted),
       );
       onWritten();
       return true;
     } catch (error) {
-      announce('error', `Not restored: ${messageOf(error)}`);
+      announce('error', t('notRestored', { reason: messageOf(error) }));
       return false;
     } finally {
       this.restoring = false;

@@ -2,12 +2,10 @@
  * Parses past times as people type them: "10 minutes ago", "last Monday", "21.12. 16:40", "Dec 3 at 4pm". English is
  * always understood. Weekdays, months and relative times are also read in the languages of the system and the window.
  */
+/* eslint-disable ringleaf/no-bare-text -- The literals here are input grammar, not displayed text. */
 import { isMonthFirst } from '../../ui/english-dates.ts';
-
-const UNKNOWN = 'Type it like “10 minutes ago”, “yesterday 16:40”, “last Monday” or “2026-12-20 16:40”.';
-const NO_SUCH = 'There is no such time.';
-const TO_COME = 'That is still to come.';
-const NOT_OVER = 'Today is not over: type a time as well, like “today 9:00”.';
+import { t } from './messages.ts';
+import { languageTag } from '../../../main/shared/i18n/translator.ts';
 
 /** The longest retention period of a history. */
 const YEARS_MAX = 10;
@@ -97,7 +95,7 @@ export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirs
   const days =
     rest === '' && clock !== undefined ? [dayBefore(now, 0), dayBefore(now, 1)] : readDay(dayWords, now, monthFirst);
   if (days === undefined)
-    return bare === null ? UNKNOWN : readMoment(`${bare[1] ?? ''} ${bare[2] ?? ''}:00`, nowMs, monthFirst);
+    return bare === null ? t('timeUnknown') : readMoment(`${bare[1] ?? ''} ${bare[2] ?? ''}:00`, nowMs, monthFirst);
   return latestOf(days, clock, part, now);
 }
 
@@ -108,11 +106,13 @@ function latestOf(
   part: string | undefined,
   now: Date,
 ): number | string {
-  if (days.length === 0 || (clock !== undefined && !isTime(clock))) return NO_SUCH;
+  if (days.length === 0 || (clock !== undefined && !isTime(clock))) return t('timeInvalid');
   const moments = days.map((day) => momentOf(day, clock, part));
   return (
     moments.find((at) => at <= now.getTime()) ??
-    (clock === undefined && days[0]?.getTime() === dayBefore(now, 0).getTime() ? NOT_OVER : TO_COME)
+    (clock === undefined && days[0]?.getTime() === dayBefore(now, 0).getTime()
+      ? t('todayNeedsTime')
+      : t('timeInFuture'))
   );
 }
 
@@ -168,10 +168,13 @@ function before(now: Date, count: number, unit: Unit): number {
   return at.getTime();
 }
 
-let spans: readonly Intl.RelativeTimeFormat[] | undefined;
+/** The system's language and the window's. */
+const languages = (): readonly (string | undefined)[] => [undefined, languageTag()];
 
 function spansOf(count: number, unit: Unit): readonly string[] {
-  spans ??= (['long', 'short', 'narrow'] as const).map((style) => new Intl.RelativeTimeFormat(undefined, { style }));
+  const spans = languages().flatMap((language) =>
+    (['long', 'short', 'narrow'] as const).map((style) => new Intl.RelativeTimeFormat(language, { style })),
+  );
   return spans.map((format) => format.format(-count, unit).toLowerCase().replace(/\s+/gu, ' '));
 }
 
@@ -224,8 +227,8 @@ function readDay(said: string, now: Date, monthFirst: boolean): readonly Date[] 
 
 /** Parses localized words such as "gestern" or "anteayer" as a number of days ago. Returns -1 for other text. */
 function spokenAgo(words: string): number {
-  const said = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
-  return [0, 1, 2].findIndex((ago) => said.format(-ago, 'day').toLowerCase() === words);
+  const formats = languages().map((language) => new Intl.RelativeTimeFormat(language, { numeric: 'auto' }));
+  return [0, 1, 2].findIndex((ago) => formats.some((format) => format.format(-ago, 'day').toLowerCase() === words));
 }
 
 function readDate(words: string, now: Date, monthFirst: boolean): readonly Date[] | undefined {
@@ -262,12 +265,11 @@ type Names = readonly (readonly string[])[];
 
 /** Lists the lowercase names of weekdays or months in each accepted language. */
 function namesOf(count: number, options: Intl.DateTimeFormatOptions, at: (index: number) => Date): () => Names {
-  let names: Names | undefined;
   return () =>
-    (names ??= ['en', undefined].map((language) => {
+    ['en', ...languages()].map((language) => {
       const format = new Intl.DateTimeFormat(language, options);
       return Array.from({ length: count }, (_, index) => format.format(at(index)).toLowerCase());
-    }));
+    });
 }
 
 /** 1 February 2026 is a Sunday. */

@@ -1,27 +1,8 @@
 /** Undoes restores and deletions by writing the replaced versions again. */
-import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../main/contract/index.ts';
+import type { Api, KeyName, ReadResult, UndeletedKey, WriteResult } from '../../../main/contract/index.ts';
 import { isUndone, undoOf, undoStep, type Content, type Undo } from '../conflicts/model/saving.ts';
 
 export type RestoreApi = Pick<Api, 'get' | 'put' | 'delete'>;
-type Put = (params: Parameters<Api['put']>[0]) => Promise<WriteResult>;
-
-export interface Restored {
-  readonly result: WriteResult;
-  /** The writes that bring back the state before. */
-  readonly undo: Undo;
-}
-
-/**
- * @param current What was shown as current; its context is handed back.
- * @param put How to write: with a quorum, or here alone where there is none.
- */
-export async function restore(put: Put, name: KeyName, version: Sibling, current: ReadResult): Promise<Restored> {
-  const { value, encoding, contentType } = version;
-  const context = current.context === '' ? {} : { context: current.context };
-  const written = { value: value ?? '', encoding, contentType };
-  const result = await put({ ...name, ...written, ...context });
-  return { result, undo: undoOfWrite(name, current, result, written) };
-}
 
 /** @param onStep Receives the remaining work after each write, so that an interrupted undo can resume. */
 export async function takeBack(api: RestoreApi, undo: Undo, onStep?: (left: Undo) => void): Promise<void> {
@@ -32,8 +13,9 @@ export async function takeBack(api: RestoreApi, undo: Undo, onStep?: (left: Undo
   }
 }
 
-export async function takeAllBack(api: RestoreApi, undos: readonly Undo[]): Promise<void> {
-  for (const undo of undos) await takeBack(api, undo);
+/** Undoes an undelete. */
+export async function deleteAgain(api: RestoreApi, undeleted: readonly UndeletedKey[]): Promise<void> {
+  for (const name of undeleted) await api.delete({ ...name, fallback: true });
 }
 
 /** Describes how to undo a write that replaced `current`. If `current` had siblings, the undo recreates them. */

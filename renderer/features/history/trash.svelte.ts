@@ -2,30 +2,18 @@
  * The deleted keys of one bucket. Finding them scans the live keys too, so each load reads a bounded number of pages
  * and reports its progress.
  */
-import type {
-  Api,
-  ApiEvent,
-  BucketInfo,
-  HistoryResult,
-  KeyName,
-  KeyPage,
-  KeyRow,
-  Params,
-  ReadResult,
-  WriteResult,
-} from '../../../main/contract/index.ts';
-import { restore, takeAllBack, type RestoreApi } from './restoring.ts';
-import { emptyWords, gapWords, historyNotes, lastValue } from '../../client/history-messages.ts';
+import type { Api, ApiEvent, BucketInfo, KeyName, KeyPage, KeyRow } from '../../../main/contract/index.ts';
+import { type RestoreApi, deleteAgain } from './restoring.ts';
+import { emptyWords, historyNotes, listed } from '../../client/history-messages.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import { withoutKey, withRow } from '../../client/key-tree.ts';
-import { bringFilesBack } from './linked-files.ts';
-import { readHistory } from '../../client/reading.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
+import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 
 export interface TrashPorts {
-  readonly api: RestoreApi & Pick<Api, 'keys' | 'history' | 'getBucket'>;
-  readonly read: (name: KeyName) => Promise<ReadResult>;
-  readonly put: (params: Params<'put'>) => Promise<WriteResult>;
+  readonly api: RestoreApi & Pick<Api, 'keys' | 'history' | 'getBucket' | 'undelete'>;
+
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
   readonly nameOf: (member: string) => string;
@@ -86,32 +74,30 @@ export class Trash {
     this.busy = key;
     this.refusal = null;
     const name = { bucket: this.bucket, key };
+    const { api, announce, nameOf } = this.#ports;
     try {
-      const [history, current] = await Promise.all([readHistory(this.#ports.api, name), this.#ports.read(name)]);
-      const last = lastValue(history.versions);
-      if (current.siblings.some(({ deleted }) => !deleted)) {
-        this.rows = withoutKey(this.rows, key);
-        this.#ports.announce('success', `${visible(key)} is there again: somebody wrote it`);
-      } else if (last === null) {
-        this.refusal = { key, words: await this.#whyNot(history) };
-      } else {
-        const { undo } = await restore(this.#ports.put, name, last, current);
-        this.rows = withoutKey(this.rows, key);
-        const files = await bringFilesBack(this.#ports, name, last);
-        this.#ports.announce('success', `Brought ${visible(key)} back${gapWords(history, this.#ports.nameOf)}`, () => {
-          takeAllBack(this.#ports.api, [undo, ...files]).catch((error: unknown) =>
-            this.#ports.announce('error', `Could not take it back: ${messageOf(error)}`),
-          );
-        });
-      }
+      const { undeleted, maybeNewerOn } = await api.undelete(name);
+      this.rows = withoutKey(this.rows, key);
+      if (undeleted.length === 0) return announce('success', t('alreadyBack', { name: visible(key) }));
+      const message =
+        maybeNewerOn === undefined
+          ? t('undeleted', { name: visible(key) })
+          : t('undeletedMaybeOld', { name: visible(key), devices: listed(maybeNewerOn.map(nameOf)) });
+      announce('success', message, () => {
+        deleteAgain(api, undeleted).catch((error: unknown) =>
+          announce('error', t('undoFailed', { reason: messageOf(error) })),
+        );
+      });
     } catch (error) {
-      this.refusal = { key, words: messageOf(error) };
+      const words = hasCode(error, 'NOT_FOUND') ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
+      this.refusal = { key, words };
     } finally {
       this.busy = null;
     }
   }
 
-  async #whyNot(history: HistoryResult): Promise<string> {
+  async #whyNotKept(name: KeyName): Promise<string> {
+    const history = await readHistory(this.#ports.api, name);
     const kept: BucketInfo | null = await this.#ports.api.getBucket({ bucket: this.bucket }).catch(() => null);
     const { title, text } = emptyWords(history, kept, true);
     const notes = historyNotes(history, null, this.#ports.nameOf).map(({ words }) => words);

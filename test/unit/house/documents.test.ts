@@ -1,4 +1,4 @@
-/** The manual: its links lead somewhere, and what it lists is what the product has. */
+/** Checks that the manual's links resolve and that its lists match the product. */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
@@ -9,7 +9,7 @@ import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.t
 
 interface Link {
   readonly from: string;
-  /** From the project's folder. */
+  /** Relative to the project root. */
   readonly to: string;
   readonly heading: string | undefined;
 }
@@ -30,7 +30,7 @@ function linksOf(page: Page): readonly Link[] {
     });
 }
 
-/** The anchors that GitHub makes of headings. */
+/** The anchors that GitHub generates for headings. */
 function anchorsOf(page: Page): readonly string[] {
   return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
     title
@@ -161,7 +161,7 @@ test('the reference has every start option, command and finding', () => {
 test('buttons that the guide names exist in the window', () => {
   const window = readAll('{renderer,main}/**/*.{ts,svelte}');
   const guide = pages.filter(({ path }) => path.startsWith('docs/guide/'));
-  // A question in bold ends with its mark; all else in bold is a word of the window.
+  // In the guide, bold text is either a question or a label of the window.
   const words = unique(
     guide.flatMap((page) => [...proseOf(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, word = '']) => word)),
   );

@@ -1,11 +1,11 @@
-/** The pages of the manual, taken apart for the tests that check them. */
+/** Loads and parses the pages of the manual for the tests that check them. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const ROOT = join(import.meta.dirname, '../../..');
 
 export interface Page {
-  /** From the project's folder. */
+  /** Relative to the project root. */
   readonly path: string;
   readonly text: string;
 }
@@ -26,7 +26,7 @@ export function blocksOf({ path, text }: Page): readonly Block[] {
   return [...text.matchAll(FENCED)].map(([, language = '', content = '']) => ({ page: path, language, text: content }));
 }
 
-/** Without fenced blocks, whose content is no Markdown. */
+/** The text of a page without its fenced code blocks. */
 export function proseOf({ text }: Page): string {
   return text.replaceAll(FENCED, '');
 }

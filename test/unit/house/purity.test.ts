@@ -1,4 +1,4 @@
-/** The house rules that no compiler knows. */
+/** Project conventions that the compiler cannot check. */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ const FORBIDDEN = [
   'require(',
   'import(',
 ];
-/** Ports describe promises of the world; the driver is where they are kept. */
+/** The ports declare asynchronous methods, and the driver awaits them. */
 const IMPURE = ['p2p/ports.ts', 'p2p/node/driver.ts'];
 
 function filesUnder(folder: string): string[] {
@@ -32,13 +32,13 @@ function filesUnder(folder: string): string[] {
 }
 
 const textOf = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
-/** Without comments and quoted text. */
+/** The source of a file without comments and string literals. */
 const codeOf = (file: string): string =>
   textOf(file).replaceAll(/\/\*[\s\S]*?\*\/|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*/g, ' ');
 
 const everything = ['p2p', 'storage', 'main', 'renderer', 'test'].flatMap(filesUnder);
 
-test('pure rooms know no clock, chance, timer or promise', () => {
+test('the engine uses no clock, randomness, timer or promise', () => {
   const pure = filesUnder('p2p').filter((file) => !file.startsWith('p2p/libp2p/') && !IMPURE.includes(file));
   assert.ok(pure.length > 40, 'the rooms were found');
   const words = FORBIDDEN.map(
@@ -50,7 +50,7 @@ test('pure rooms know no clock, chance, timer or promise', () => {
   assert.deepEqual(broken, []);
 });
 
-test('nothing is left to be done later in a comment', () => {
+test('no comment marks unfinished work', () => {
   const marks = new RegExp(`\\b(${['TO', 'FIX', 'XX'].join('|')})(?:DO|ME|X)\\b`);
   assert.deepEqual(
     everything.filter((file) => marks.test(textOf(file))),
@@ -86,7 +86,7 @@ test('every id in a title is one tested rule', () => {
     [],
     'titles without a rule',
   );
-  // The simulator's checkers hold these, or a test of another rule on its way.
+  // These rules are covered by the simulator's checkers or by the test of another rule.
   const elsewhere = new Set(['CV-1', 'QP-6', 'QP-7', 'QP-8', 'QP-9', 'MB-11', 'MB-12', 'MB-110', 'AE-5']);
   const core = rules.filter((id) => /^(RG|CV|QP|MB|AE|TR|CQ|WR)-/.test(id) && !elsewhere.has(id));
   assert.deepEqual(
@@ -105,7 +105,7 @@ test('no test waits for a time instead of a state', () => {
 });
 
 test('no path is the pathname of a URL', () => {
-  // It begins with `/C:` on Windows, and a blank in it is `%20`.
+  // On Windows a pathname begins with `/C:`, and spaces in it are encoded as `%20`.
   const byHand = /new URL\([^()]*import\.meta\.url\)\.pathname/;
   assert.deepEqual(
     everything.filter((file) => byHand.test(textOf(file))),

@@ -1,4 +1,4 @@
-/** Runs again whenever what it reads is another, as an effect of a view does. @returns what ends it. */
+/** Runs a function as a Svelte effect and returns a function that stops it. */
 export function watch(read: () => void): () => void {
   return $effect.root(() => {
     $effect(read);

@@ -1,4 +1,4 @@
-/** The window's client over a simulated member: the engine's own answers, as the API gives them. */
+/** A window client backed by a simulated member, so that tests get the real engine's answers. */
 import './svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { expect, toReadResult, toWriteResult } from '../../../main/engine/answers.ts';

@@ -7,15 +7,17 @@ import { toIso } from '../../../engine/answers.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../engine/away.ts';
 import { versionHeaders } from '../content.ts';
-import type { ReadResult, WriteResult } from '../../../contract/index.ts';
+import type { ReadResult, WriteResult, FieldPatch } from '../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange } from '../exchange.ts';
+import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
 import { FileTransfers } from '../../file-transfers.ts';
 import { checkContext, checkWriteId } from '../../../formats/schemas.ts';
 import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 import { toContentType } from '../../../formats/values.ts';
+import { readText } from '../../../formats/charset.ts';
+import { parseSource } from '../../../shared/merge/json-source.ts';
 
 const KEY = '/v1/buckets/:bucket/keys/:key';
 /** For the bytes of a file, which are not looked at: no UTF-8, so that no charset is claimed for them. */
@@ -64,6 +66,19 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       },
     },
     {
+      method: 'PATCH',
+      path: KEY,
+      async handle({ request, query, response }, args) {
+        const { context, ...headers } = headersOf(request);
+        const fields = fieldPatches(await readBody(request, VALUE_BYTES_MAX, 'body'));
+        if (context !== undefined)
+          throw new ApiError('BAD_REQUEST', 'PATCH takes no X-Causal-Context: it replaces the version that it reads.');
+        const { write } = await dispatch.call('patch', { ...args, ...pick(query, WRITE_QUERY), ...headers, fields });
+        if (write === undefined) throw new ApiError('BAD_REQUEST', 'The body names no field in "set" or "unset".');
+        sendWritten(response, write);
+      },
+    },
+    {
       method: 'DELETE',
       path: KEY,
       async handle({ request, query, response }, args) {
@@ -95,6 +110,22 @@ function headersOf({ headers }: IncomingMessage): { readonly context?: string; r
     ...(context !== undefined && { context: checkContext(String(context)) }),
     ...(writeId !== undefined && { writeId: checkWriteId(String(writeId)) }),
   };
+}
+
+/** Parses `{set, unset}`. The values keep their source text, so that `1.0` and large integers survive. */
+function fieldPatches(body: Buffer): readonly FieldPatch[] {
+  const source = readText(body, 'application/json')?.value ?? '';
+  const parsed = parseSource(source);
+  if (!('root' in parsed) || parsed.root.kind !== 'object')
+    throw new ApiError('BAD_REQUEST', 'The body is not a JSON object.');
+  return parsed.root.parts.flatMap(({ name, value }): readonly FieldPatch[] => {
+    if (name === 'set' && value.kind === 'object')
+      return value.parts.map((part) => ({ field: part.name, to: source.slice(part.value.from, part.value.to) }));
+    const names: unknown = name === 'unset' && JSON.parse(source.slice(value.from, value.to));
+    if (Array.isArray(names) && names.every((field) => typeof field === 'string'))
+      return names.map((field) => ({ field, to: null }));
+    throw new ApiError('BAD_REQUEST', `${name}: the body takes "set", an object, and "unset", a list of field names.`);
+  });
 }
 
 function sendWritten(response: ServerResponse, result: WriteResult): void {

@@ -13,7 +13,7 @@
  *
  * Source: Preguiça et al., "Dotted Version Vectors", 2010.
  */
-import type { Api, KeyName, ReadResult, Sibling, WriteOptions, WriteResult } from '../../../../main/contract/index.ts';
+import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../../main/contract/index.ts';
 import type { Plan, Value } from './outcome.ts';
 import { writersShort } from '../../../client/writer.ts';
 import { commonOf } from '../../../client/sibling.ts';
@@ -22,6 +22,7 @@ import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { APART } from '../../../../p2p/write-id.ts';
 import { t } from '../messages.ts';
 import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
+import { hasCode } from '../../../../main/shared/reads.ts';
 
 export type WriteApi = Pick<Api, 'put' | 'delete' | 'get'>;
 
@@ -142,7 +143,7 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
  */
 async function contextOfOwn(api: WriteApi, { name, context }: Undo, own: ReadonlySet<string>): Promise<string> {
   const read = await api.get(name).catch((error: unknown) => {
-    if (codeOf(error) !== 'QUORUM_UNREACHABLE') throw error;
+    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
     return api.get({ ...name, r: 'one' });
   });
   return read.siblings.every((sibling) => own.has(contentOf(valueOf(sibling)))) ? read.context : context;
@@ -182,7 +183,7 @@ async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {
   try {
     return (await api.get({ ...name, r: 'one' })).siblings.length;
   } catch (error) {
-    if (codeOf(error) === 'NOT_FOUND') return 0;
+    if (hasCode(error, 'NOT_FOUND')) return 0;
     throw error;
   }
 }
@@ -193,28 +194,12 @@ function write(
   name: KeyName,
   context: string,
   content: Content,
-  writeId?: string,
-): Promise<WriteResult> {
-  if (content === null) return stubborn((options) => api.delete({ ...name, context, ...options }), writeId);
-  const { value, encoding, contentType } = content;
-  const put = { ...name, value, encoding, contentType, ...(context !== '' && { context }) };
-  return stubborn((options) => api.put({ ...put, ...options }), writeId);
-}
-
-/**
- * Where a quorum cannot be reached, the work goes on with whoever is there. It is one write, under
- * one id: an attempt without its quorum may have reached some disks.
- */
-async function stubborn(
-  attempt: (options: WriteOptions) => Promise<WriteResult>,
   writeId = newWriteId(),
 ): Promise<WriteResult> {
-  try {
-    return await attempt({ writeId });
-  } catch (error) {
-    if (codeOf(error) !== 'QUORUM_UNREACHABLE') throw error;
-    return attempt({ writeId, w: 'any' });
-  }
+  const options = { ...name, writeId, fallback: true };
+  if (content === null) return api.delete({ ...options, context });
+  const { value, encoding, contentType } = content;
+  return api.put({ ...options, value, encoding, contentType, ...(context !== '' && { context }) });
 }
 
 function savedOf({ context, hereOnly, siblings }: WriteResult, newKeys: readonly NewKey[], value: Content): Saved {
@@ -223,8 +208,4 @@ function savedOf({ context, hereOnly, siblings }: WriteResult, newKeys: readonly
 
 function contentOf(content: Content): string {
   return content === null ? 'deleted' : JSON.stringify([content.encoding, content.contentType, content.value]);
-}
-
-function codeOf(error: unknown): string | undefined {
-  return typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : undefined;
 }

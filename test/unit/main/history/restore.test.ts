@@ -4,22 +4,25 @@ import { restoreBucket, restorePart, undoRestore } from '../../../../main/histor
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../p2p/index.ts';
 
-/** Versions of a key, oldest first: [written at, text], `null` for a deletion. The last is what is there now. */
+/**
+ * Versions of a key as `[timestamp, text]`, oldest first. `null` is a deletion, and the last entry is the current
+ * version.
+ */
 type Life = readonly (readonly [writtenAt: number, text: string | null])[];
 
 const VERSIONS_MAX = 3;
 const WRITTEN_AT = 50;
 
 interface Team {
-  /** The other devices are away: they keep a history too, and no write has a quorum. */
+  /** The other devices are offline, so their history is missing and no write reaches a quorum. */
   readonly isAlone?: boolean;
-  /** Absent: nothing is missing between the versions. */
+  /** If absent, the history has no gaps. */
   readonly unbroken?: number;
-  /** Programs write without reading, and this is the date, wall ms. */
+  /** Simulates writes without a context; the value is the current wall-clock time in milliseconds. */
   readonly lwwAt?: number;
-  /** Away, while a majority is there. */
+  /** Devices that are offline while a majority is online. */
   readonly silent?: readonly string[];
-  /** Writes for which the disk has room. */
+  /** The number of writes that succeed before the disk is full. */
   room?: number;
 }
 
@@ -180,7 +183,7 @@ test('TS-120 incomplete histories are not taken for the state then', async () =>
   assert.deepEqual([unknown, written], [['often'], {}]);
 });
 
-test('TS-120 a dry run says the same and writes nothing', async () => {
+test('TS-120 a dry run gives the same report and writes nothing', async () => {
   const { engine, written } = engineWith(LIVES);
   assert.equal((await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true })).restored, 3);
   assert.deepEqual(written, {});
@@ -224,7 +227,7 @@ test('TS-121 an undo leaves what somebody has changed since', async () => {
   assert.deepEqual(written, { changed: 'now', other: 'newer' });
 });
 
-test('TS-121 what went back before a disk was full can be taken back', async () => {
+test('TS-121 a restore interrupted by a full disk can be undone', async () => {
   const keys = Array.from({ length: 40 }, (_, at) => `k${at}`);
   const team: Team = { room: 20 };
   const { engine, written } = engineWith(
@@ -257,7 +260,7 @@ test('TS-121 what went back before a disk was full can be taken back', async () 
   assert.ok(Object.values(written).every((text) => text === 'now'));
 });
 
-test('TS-123 a window goes back alone, and undoes it', async () => {
+test('TS-123 an isolated device restores and undoes locally', async () => {
   const { engine, written } = engineWith(LIVES, { isAlone: true });
   await assert.rejects(
     restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false }),
@@ -295,7 +298,7 @@ test('TS-120 devices that may know the state then are named', async () => {
   assert.deepEqual([unknown, away], [['k'], ['cleo']]);
 });
 
-test('TS-120 a blind write is the first within the days that are kept', async () => {
+test('TS-120 a write without context counts as the first within the retention period', async () => {
   for (const [days, becomes] of [
     [29, { k: null }],
     [31, {}],
@@ -306,7 +309,7 @@ test('TS-120 a blind write is the first within the days that are kept', async ()
   }
 });
 
-test('TS-120 a restore names what takes it back, also after clocks that are ahead', async () => {
+test('TS-120 a restore reports how to undo it despite fast clocks', async () => {
   const ahead = Date.now() + 180_000;
   const { engine } = engineWith({
     changed: [

@@ -1,4 +1,4 @@
-/** When a member merges by itself, and when it leaves that to others. */
+/** Tests when a member merges automatically and when it leaves the merge to other owners. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { MergingItself } from '../../../../main/records/auto-merge.ts';
@@ -19,7 +19,7 @@ const version = (dot: string, text: string, origin?: 'apart'): ReadSibling => ({
 const BASE = version('ada:1', 'a\n\nb\n\nc\n');
 const EDITS = [version('ada:2', 'A\n\nb\n\nc\n'), version('ben:1', 'a\n\nb\n\nC\n')];
 
-/** One key of a bucket that merges by itself, kept by ben, ada and cleo in this order. */
+/** One key in an auto-merging bucket, owned by ben, ada and cleo in that order. */
 class Key {
   siblings: readonly ReadSibling[] = EDITS;
   readonly puts: Put[] = [];
@@ -90,7 +90,7 @@ test('LV-20 the first owner merges first, the next one later', async (context) =
   );
 });
 
-test('LV-20 an owner whose turn comes finds what others merged', async (context) => {
+test('LV-20 an owner skips a key that another owner has merged', async (context) => {
   const cleo = start(context, 'cleo');
   cleo.key.conflict();
   await cleo.after(2_000);
@@ -104,7 +104,7 @@ test('LV-20 an owner whose turn comes finds what others merged', async (context)
   assert.equal(cleo.key.puts.length, 1, 'a late version is merged again');
 });
 
-test('LV-21 the write id follows from the versions, whoever merges', async (context) => {
+test('LV-21 the write id depends on the versions, not on the member', async (context) => {
   const { key, merging } = start(context, 'ada');
   for (const siblings of [EDITS, EDITS.toReversed(), [...EDITS, version('cleo:1', 'a\n\nB\n\nc\n')]]) {
     key.siblings = siblings;
@@ -116,7 +116,7 @@ test('LV-21 the write id follows from the versions, whoever merges', async (cont
   assert.notEqual(third, first);
 });
 
-test('LV-22 people decide where the bucket says so', async (context) => {
+test('LV-22 a bucket set to manual merging is not merged', async (context) => {
   const { key, merging } = start(context, 'ada');
   key.merging = 'people';
   assert.equal(await merging.merge(NAME), false);

@@ -1,10 +1,10 @@
-/** The order of merges that wait for each other. */
+/** Tests the order in which queued merges run. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AutomaticMerges } from '../../../../main/records/automatic-merges.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome, type ReadSibling } from '../../../../p2p/index.ts';
 
-/** Nothing is answered, and no time passes, before the test says so. */
+/** The test controls every answer and the clock. */
 class Held {
   merging: 'auto' | 'people' = 'auto';
   readonly reads: string[] = [];
@@ -29,7 +29,7 @@ class Held {
   });
 
   constructor() {
-    // The look for earlier conflicts is not part of this.
+    // Skip the periodic scan for conflicts.
     this.#timers.length = 0;
   }
 
@@ -37,13 +37,13 @@ class Held {
     for (const run of this.#timers.splice(0)) run();
   }
 
-  /** The member's answer to the oldest question; without one, it has ended. */
+  /** Answers the oldest pending command. No outcome means that the member has stopped. */
   answer(outcome?: Outcome): void {
     this.#answers.shift()?.(outcome);
   }
 }
 
-test('LV-20 what somebody waits for is merged before the others', () => {
+test('LV-20 a requested merge runs before scheduled ones', () => {
   const held = new Held();
   for (const key of ['first', 'second', 'third']) held.merges.found({ bucket: 'notes', key });
   held.passTime();
@@ -52,7 +52,7 @@ test('LV-20 what somebody waits for is merged before the others', () => {
   assert.equal(held.reads.at(-1), 'open');
 });
 
-test('LV-24 an old base is none to merge by', () => {
+test('LV-24 an outdated base is not used for merging', () => {
   const version = (text: string, dot: string): ReadSibling => ({
     value: Buffer.from(text),
     contentType: 'text/plain',

@@ -1,4 +1,4 @@
-/** LW-110: the count of conflicts and their list say the same. */
+/** LW-110: the conflict count matches the conflict list. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { conflictsShown } from '../../../../main/records/conflicts-shown.ts';

@@ -1,4 +1,4 @@
-/** Which folders are whole on every device, and when a team is asked about those that are not. */
+/** Tests which folders are replicated to every device, and when the team is asked about the others. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { answerEverywhere, ASKED_BUCKET, beginBucket, everywhereOffer } from '../../../../main/records/everywhere.ts';
@@ -108,7 +108,7 @@ test('WN-151 a yes changes the copies of folders, nothing else', async () => {
   assert.equal(await everywhereOffer(team.engine), null);
 });
 
-test('WN-151 a yes asks no write for every device', async () => {
+test('WN-151 a yes never makes writes wait for every device', async () => {
   const team = new FakeTeam();
   team.buckets.push('stock', 'log');
   team.settings.set('stock', { ...DEFAULT_SETTINGS, w: 'all', r: 'one' });

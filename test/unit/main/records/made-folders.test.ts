@@ -1,4 +1,4 @@
-/** Folders that are there before anything is in them. */
+/** Tests folders that exist without notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keepFolder, madeFolders } from '../../../../main/records/made-folders.ts';
@@ -23,7 +23,7 @@ function fakeEngine(): Engine {
   return { execute, bucketSettings, bucketsWithSettings: configured } as unknown as Engine;
 }
 
-test('WN-167 a folder that was made stays until it is taken away', async () => {
+test('WN-167 an empty folder exists until it is removed', async () => {
   const engine = fakeEngine();
   await keepFolder(engine, 'Projects', true);
   await keepFolder(engine, 'Büro', true);
@@ -35,7 +35,7 @@ test('WN-167 a folder that was made stays until it is taken away', async () => {
   assert.deepEqual(madeFolders(engine), ['Projects', 'Büro'], 'and may be made again');
 });
 
-test('WN-167 a name without room for its mark is refused', async () => {
+test('WN-167 a name too long for the marker prefix is refused', async () => {
   const engine = fakeEngine();
   await assert.rejects(keepFolder(engine, 'ü'.repeat(60), true), { code: 'BAD_REQUEST', message: /at most 111 bytes/ });
   assert.deepEqual(madeFolders(engine), []);

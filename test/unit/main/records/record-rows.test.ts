@@ -1,4 +1,4 @@
-/** Pages of records with their values, as a table asks for them. */
+/** Tests the pages of records that the table requests. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readRows, recordPage } from '../../../../main/records/record-rows.ts';

@@ -1,4 +1,3 @@
-/** What stands in a record, as one line. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { summaryOf } from '../../../../main/records/summaries.ts';
@@ -46,7 +45,7 @@ test('WN-160 a checklist shows what is left', () => {
   ]);
 });
 
-test('WN-160 bytes and broken JSON are no reason to fail', () => {
+test('WN-160 binary values and invalid JSON do not throw', () => {
   assert.equal(summaryOf('k', new Uint8Array([0, 255, 1, 0]), 'image/png').line, '');
   assert.equal(summaryOf('k', Buffer.from('{"a": '), 'application/json').line, '{"a":');
 });

@@ -58,6 +58,7 @@ test('PH-2 a phone can call what its list names, and nothing else', async () => 
     'conflicts',
     'copies',
     'delete',
+    'deleteRecord',
     'get',
     'getBucket',
     'history',
@@ -66,17 +67,20 @@ test('PH-2 a phone can call what its list names, and nothing else', async () => 
     'members',
     'mergeItself',
     'merging',
+    'patch',
     'placement',
     'put',
     'putFile',
     'putPart',
     'readFile',
+    'restoreVersion',
     'rows',
     'sayMerging',
     'sayTyping',
     'search',
     'status',
     'summaries',
+    'undelete',
   ]);
 });
 

@@ -2,6 +2,7 @@
 import type { Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
 import type { WriteApi } from '../../../../../renderer/features/conflicts/model/saving.ts';
 import { reading, sibling } from './support.ts';
+import { withFallback } from '../../../../../main/engine/offline-fallback.ts';
 
 export class FakeApi implements WriteApi {
   read: ReadResult;
@@ -33,8 +34,10 @@ export class FakeApi implements WriteApi {
   get = (params: Params<'get'>): Promise<ReadResult> =>
     params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));
 
-  put = (params: Params<'put'>): Promise<WriteResult> => this.#write(params, params.value, params.contentType);
-  delete = (params: Params<'delete'>): Promise<WriteResult> => this.#write(params, null, 'text/plain');
+  put = (params: Params<'put'>): Promise<WriteResult> =>
+    withFallback(params, (options) => this.#write(options, params.value, params.contentType));
+  delete = (params: Params<'delete'>): Promise<WriteResult> =>
+    withFallback(params, (options) => this.#write(options, null, 'text/plain'));
 
   /** Adds a sibling, as a concurrent write with an older context would. */
   intrude(value: string, base?: Sibling): void {

@@ -40,9 +40,9 @@ class Member {
         partBytes: PART_BYTES,
         parts: [...this.parts].map(([index, bytes]) => ({ index, hash: hashOf(bytes) })),
       }),
-    putPart: ({ fileId, index, bytes, w }: Params<'putPart'>) => {
+    putPart: ({ fileId, index, bytes, fallback }: Params<'putPart'>) => {
       assert.equal(fileId, 'f');
-      if (this.isAlone && w !== 'any') return Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
+      if (this.isAlone && fallback !== true) return Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
       this.sent.push(index);
       this.parts.set(index, Buffer.from(bytes, 'base64'));
       return Promise.resolve({ hash: hashOf(Buffer.from(bytes, 'base64')) });

@@ -1,4 +1,4 @@
-/** Comparing an earlier version with what is there now. */
+/** Tests the comparison of an earlier version with the current one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -17,7 +17,7 @@ const shown = (row: LineRow): string => {
 const rowsOf = (before: string, after: string): string[] => lineDiff(before, after).rows.map(shown);
 const numbered = (count: number): string => Array.from({ length: count }, (_, at) => `line ${at + 1}\n`).join('');
 
-test('TS-5 lines: changes stand together, long equal runs are folded', () => {
+test('TS-5 a line diff groups changes and folds long equal runs', () => {
   assert.deepEqual(rowsOf(`${numbered(9)}old word\n${numbered(9)}`, `${numbered(9)}new word\n${numbered(9)}`), [
     '… 6',
     ' 7 line 7',
@@ -46,7 +46,7 @@ test('TS-5 lines: changes stand together, long equal runs are folded', () => {
   assert.deepEqual(rowsOf('same', 'same'), []);
 });
 
-test('TS-5 lines: shown and folded ones join to both texts', () => {
+test('TS-5 the rows of a line diff add up to both texts', () => {
   const text = fc
     .array(fc.constantFrom('a', 'b', 'c', 'dd dd', ''), { maxLength: 40 })
     .map((lines) => lines.join('\n'));
@@ -128,7 +128,7 @@ test('TS-14 the history of a record says what each save changed', () => {
   assert.equal(valueWords('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
-test('TS-14 who saved beside somebody else took nothing of that back', () => {
+test('TS-14 a concurrent save is not shown as reverting the other', () => {
   const merged = { ...json('d:1', { room: 'B14', count: 4 }), origin: 'merged' as const };
   const saves = recordSaves(
     [
@@ -180,7 +180,7 @@ test('TS-5 the kind of a comparison follows from both sides', () => {
   }
 });
 
-test('TS-5 deletions and types are said apart', () => {
+test('TS-5 deletions and type changes are reported separately', () => {
   const gone = compare(sibling('a:1', 'x'), sibling('b:1', null));
   assert.deepEqual([gone.nowDeleted, gone.thenDeleted, gone.difference.kind], [true, false, 'text']);
   assert.equal(compare(sibling('a:1', null), sibling('b:1', null)).difference.kind, 'same');

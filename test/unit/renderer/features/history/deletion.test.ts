@@ -7,8 +7,9 @@ import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import type { DeletedRecords } from '../../../../../renderer/features/history/deleted-records.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
+import { withMemberCalls } from '../../member-calls.ts';
 
-/** Notices are components, which only a browser has. */
+/** The toast library needs a browser, so it is replaced by a stub. */
 registerHooks({
   resolve: (name, context, next) =>
     name === 'svelte-sonner'
@@ -23,27 +24,27 @@ const { Deletion } = await import('../../../../../renderer/features/history/dele
 const { putOrHere } = await import('../../../../../renderer/client/writing.ts');
 const { NAME, open } = await import('../editor/open-entry.ts');
 
-/** Nothing is typed. */
+/** There are no unsaved edits. */
 const moves = { settle: () => Promise.resolve(), abandon: () => undefined };
 
-test('QP-105 nobody is told of a deletion that covers nothing', async () => {
+test('QP-105 a deletion that would replace nothing fails', async () => {
   const read = { context: '', siblings: [], replies: [], needed: 2, acks: 2, maybeStale: true, away: ['m2'] };
   const client = { get: () => Promise.resolve(read), delete: () => assert.fail('it is deleted') };
-  const deletion = new Deletion({ moves, client } as unknown as App);
+  const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   await deletion.confirm(() => assert.fail('it is gone'));
   assert.match(deletion.error ?? '', /off or out of reach/);
 });
 
-test('TS-124 a record that is only elsewhere stays, in plain words', async () => {
+test('TS-124 deleting a record on offline devices explains the failure', async () => {
   const client = { get: () => Promise.reject(new CallError('QUORUM_UNREACHABLE', '1 answers were needed, 0 came.')) };
-  const deletion = new Deletion({ moves, client } as unknown as App);
+  const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   await deletion.confirm(() => assert.fail('it is gone'));
   assert.match(deletion.error ?? '', /off or out of reach. Try again when one of them is back/);
 });
 
-test('TS-124 a device that is alone deletes what it has', async () => {
+test('TS-124 an isolated device deletes its local copy', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1, maybeStale: true, away: ['m2'] };
   const orAlone = <T>(isHereEnough: boolean, answer: T): Promise<T> =>
     isHereEnough ? Promise.resolve(answer) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
@@ -52,14 +53,14 @@ test('TS-124 a device that is alone deletes what it has', async () => {
     delete: ({ w, context }: { readonly w?: string; readonly context: string }) =>
       orAlone(w === 'any', { context: `${context}, deleted` }),
   };
-  const deletion = new Deletion({ moves, client } as unknown as App);
+  const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   const gone: string[] = [];
   await deletion.confirm(({ key }) => gone.push(key));
   assert.deepEqual([gone, deletion.error], [['k'], null]);
 });
 
-test('TS-128 a deletion leaves what somebody wrote since it was asked', async () => {
+test('TS-128 a write made after the confirmation opened survives', async () => {
   const at = (context: string, ...dots: readonly string[]) => ({
     context,
     siblings: dots.map((dot) => ({ dot, writtenBy: dot.split(':')[0], deleted: false })),
@@ -69,13 +70,13 @@ test('TS-128 a deletion leaves what somebody wrote since it was asked', async ()
   });
   const contexts: string[] = [];
   let read = at('shown', 'ada:1');
-  const client = {
+  const client = withMemberCalls({
     get: () => Promise.resolve(read),
     put: () => Promise.resolve({ context: 'with me:1' }),
     delete: ({ context }: { readonly context: string }) => (contexts.push(context), Promise.resolve({ context })),
-  } as unknown as App['client'];
+  }) as unknown as App['client'];
   const typed = { bucket: 'b', key: 'k', value: 'last letters', encoding: 'utf8', contentType: 'text/plain' } as const;
-  // The second one comes from a phone at this very device.
+  // The second write comes from a phone connected to this device.
   for (const since of ['ben:1', 'me:2', 'me:1']) {
     read = at('shown', 'ada:1');
     const deletion = new Deletion({ moves, client, status: { memberId: 'me' } } as unknown as App);
@@ -87,7 +88,7 @@ test('TS-128 a deletion leaves what somebody wrote since it was asked', async ()
   assert.deepEqual(contexts, ['shown', 'shown', 'with me:1'], 'the own last letters go along');
 });
 
-/** `b` waits to be merged. */
+/** Record `b` has two siblings. */
 function threeRecords() {
   const apis = new Map(
     ['a', 'b', 'c'].map((key) => [
@@ -106,7 +107,7 @@ function threeRecords() {
     of,
     values,
     names: [...apis.keys()].map((key) => ({ bucket: 'b', key })),
-    deletion: new Deletion({ moves, client } as unknown as App),
+    deletion: new Deletion({ moves, client: withMemberCalls(client) } as unknown as App),
   };
 }
 
@@ -128,7 +129,7 @@ test('TB-16 chosen records are deleted together, and one undo brings all back', 
   assert.deepEqual(values(), before);
 });
 
-test('TB-18 what was deleted and brought back is deleted again, but not what changed since', async () => {
+test('TB-18 redo deletes again, but skips changed records', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   const gone: string[][] = [];
@@ -175,7 +176,7 @@ test('TB-18 what was deleted and brought back is deleted again, but not what cha
   assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c, by Ben']], 'and only what is gone comes back');
 });
 
-test('TB-18 records that go again while another is still brought back can come back too', async () => {
+test('TB-18 a redo during a slow undo can itself be undone', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   deletion.askAll(names, { onDeleted: (one) => (steps.push(one), () => undefined) });
@@ -197,7 +198,7 @@ test('TB-18 records that go again while another is still brought back can come b
   assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c']]);
 });
 
-test('TB-18 a record that somebody else deleted since is theirs to bring back', async () => {
+test('TB-18 undo does not revert a deletion by another user', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   deletion.askAll(names.slice(0, 1), { onDeleted: (one) => (steps.push(one), () => undefined) });
@@ -211,7 +212,7 @@ test('TB-18 a record that somebody else deleted since is theirs to bring back', 
   assert.deepEqual(values()[0], [null]);
 });
 
-test('TB-16 whoever stops before the first deletion keeps all', async () => {
+test('TB-16 stopping before the first deletion keeps all records', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1 };
   const looked = Promise.withResolvers<undefined>();
   let asked = 0;
@@ -219,7 +220,7 @@ test('TB-16 whoever stops before the first deletion keeps all', async () => {
     get: () => ((asked += 1), looked.promise.then(() => read)),
     delete: () => assert.fail('it is deleted'),
   };
-  const deletion = new Deletion({ moves, client } as unknown as App);
+  const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
   deletion.askAll(Array.from({ length: 40 }, (_, at) => ({ bucket: 'b', key: `${at}` })));
   const done = deletion.confirm(() => assert.fail('it is gone'));
   deletion.cancel();
@@ -228,8 +229,8 @@ test('TB-16 whoever stops before the first deletion keeps all', async () => {
   assert.deepEqual([deletion.asked, deletion.busy, asked < 40], [null, false, true]);
 });
 
-test('TS-128 the last letters are saved before their note is deleted', async () => {
-  const api = new FakeApi([sibling('me:0', 'one')]);
+test('TS-128 unsaved edits are saved before their note is deleted', async () => {
+  const api = withMemberCalls(new FakeApi([sibling('me:0', 'one')]));
   const old = api.read.context;
   const settle = () =>
     putOrHere(api, {
@@ -250,13 +251,13 @@ test('TS-128 the last letters are saved before their note is deleted', async () 
   assert.deepEqual([api.writes.length, api.values()], [2, [null]]);
 });
 
-test('TS-128 what could not be saved in a record does not bring it back', async (context) => {
+test('TS-128 invalid unsaved input does not recreate a deleted record', async (context) => {
   const { app, api, entry, after } = await open(context, {
     there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })],
   });
   entry.edit('{"price":12}', 'price', true);
   entry.heldBack = 'This is no number.';
-  const deletion = new Deletion(app);
+  const deletion = new Deletion({ ...app, client: withMemberCalls(app.client) } as unknown as App);
   deletion.ask(NAME);
   await deletion.confirm(() => entry.close());
   await after(10_000);

@@ -1,12 +1,14 @@
-/** A key's history on the screen, restores and what takes them back, and the words about what is lacking. */
+/** Tests the history drawer's state: restoring, undoing, and the notes about missing versions. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ApiEvent, BucketInfo, HistoryResult, Sibling } from '../../../../../main/contract/index.ts';
-import { emptyWords, historyNotes, lastValue } from '../../../../../renderer/client/history-messages.ts';
+import type { ApiEvent, BucketInfo, HistoryResult, Sibling, Params } from '../../../../../main/contract/index.ts';
+import { emptyWords, historyNotes } from '../../../../../renderer/client/history-messages.ts';
 import type { HistoryPorts } from '../../../../../renderer/features/history/key-history.svelte.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
+import { lastValue } from '../../../../../main/history/deletion.ts';
+import { withMemberCalls } from '../../member-calls.ts';
 
 const { CallError } = await import('../../../../../renderer/client/client.ts');
 const { KeyHistory } = await import('../../../../../renderer/features/history/key-history.svelte.ts');
@@ -37,8 +39,8 @@ async function setUp(
   const said: { kind: string; words: string; undo: (() => void) | undefined }[] = [];
   const world = { error: null as Error | null, unread: null as Error | null, asked: 0, written: 0 };
   const ports: HistoryPorts = {
-    api: {
-      get: fake.get,
+    api: withMemberCalls({
+      get: (params: Params<'get'>) => (world.unread === null ? fake.get(params) : Promise.reject(world.unread)),
       put: fake.put,
       delete: fake.delete,
       getBucket: () => Promise.resolve(KEPT),
@@ -54,9 +56,8 @@ async function setUp(
             })
           : Promise.reject(world.error);
       },
-    },
-    read: () => (world.unread === null ? Promise.resolve(fake.read) : Promise.reject(world.unread)),
-    put: fake.put,
+    }),
+
     onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
     onReconnect: () => () => undefined,
     onWritten: () => (world.written += 1),
@@ -72,7 +73,7 @@ async function setUp(
 
 const OLD = [sibling('ada:2', 'two'), sibling('ada:1', 'one')];
 
-test('TS-6 a restore replaces the shown version, and undoes', async () => {
+test('TS-6 a restore replaces the shown version and can be undone', async () => {
   const { history, fake, said, world } = await setUp([sibling('bo:1', 'now')], OLD);
   history.choose(1);
   assert.equal(await history.restore(), true);
@@ -94,7 +95,7 @@ test('AE-32 an earlier version comes back though the latest is damaged', async (
   assert.deepEqual(fake.values(), ['two']);
 });
 
-test('TS-6 who reads a version keeps it while others write', async () => {
+test('TS-6 the selected version stays listed while others write', async () => {
   const versions = [...OLD];
   const { history, handlers } = await setUp([sibling('bo:1', 'now')], versions);
   const changed = async (): Promise<void> => {
@@ -138,7 +139,7 @@ test('LV-26 a merge is taken apart into its versions', async () => {
   assert.equal(world.written, 1);
 });
 
-test('LV-26 taking apart that breaks off loses nobody’s work, and goes on', async () => {
+test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () => {
   const merge = {
     versions: [sibling('ada:2', 'A\n\nb\n'), sibling('bo:1', 'a\n\nB\n')],
     base: sibling('ada:1', 'a\n\nb\n'),
@@ -178,7 +179,7 @@ test('LV-26 taking apart that breaks off loses nobody’s work, and goes on', as
   }
 });
 
-test('TS-6 what somebody writes meanwhile stays beside a restore', async () => {
+test('TS-6 a concurrent write survives a restore as a sibling', async () => {
   const { history, fake, said } = await setUp([sibling('bo:1', 'now')], OLD);
   fake.intrude('meanwhile');
   await history.restore();
@@ -229,7 +230,7 @@ test('TS-6 a restore that fails says so and leaves everything', async () => {
   assert.equal(history.restoring, false);
 });
 
-test('TS-6 deletions and what is there already are not offered', async () => {
+test('TS-6 deletions and the current value cannot be restored', async () => {
   const { history, fake } = await setUp([sibling('bo:1', 'two')], [sibling('ada:3', null), ...OLD]);
   assert.equal(history.canRestore, false);
   assert.equal(await history.restore(), false);
@@ -255,7 +256,7 @@ test('TS-5 a history follows its key and survives failures', async () => {
   assert.equal(handlers.size, 0);
 });
 
-test('TS-5 what may be missing from a history is said', () => {
+test('TS-5 a history reports which versions may be missing', () => {
   const nameOf = (id: string): string => id.toUpperCase();
   const words = (answer: Parameters<typeof historyNotes>[0]): string[] =>
     historyNotes(answer, KEPT, nameOf).map(({ kind, words: said }) => `${kind}: ${said}`);

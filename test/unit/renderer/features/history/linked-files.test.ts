@@ -1,4 +1,4 @@
-/** What a note shows comes back with it. */
+/** Tests that attachments are undeleted with their note. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,6 +11,7 @@ import type {
   WriteResult,
 } from '../../../../../main/contract/index.ts';
 import { reading, sibling } from '../conflicts/support.ts';
+import { withMemberCalls } from '../../member-calls.ts';
 
 const { Trash } = await import('../../../../../renderer/features/history/trash.svelte.ts');
 const { KeyHistory } = await import('../../../../../renderer/features/history/key-history.svelte.ts');
@@ -18,7 +19,7 @@ const { KeyHistory } = await import('../../../../../renderer/features/history/ke
 const NOTE = '# Roof\n\n![the roof](roof%201.jpg)\n[Offer](offer.pdf) and [[Cellar]]';
 const TYPES: Readonly<Record<string, string>> = { md: 'text/markdown', jpg: 'image/jpeg', pdf: 'application/pdf' };
 
-/** A folder in memory: each key has its versions, the newest first. */
+/** An in-memory folder. Each key maps to its versions, newest first. */
 function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
   const kept = new Map(
     Object.entries(keys).map(([key, values]) => [
@@ -42,9 +43,7 @@ function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
   };
   const undos: (() => void)[] = [];
   const ports = {
-    api,
-    read: api.get,
-    put: api.put,
+    api: withMemberCalls(api),
     onEvent: () => () => undefined,
     onReconnect: () => () => undefined,
     nameOf: (id: string) => id,

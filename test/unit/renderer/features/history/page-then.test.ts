@@ -1,4 +1,4 @@
-/** An earlier version as a page, with what has changed since. */
+/** Tests the page view of an earlier version and its change marks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -21,7 +21,7 @@ const version = (value: string | null, contentType = 'text/markdown'): Sibling =
   writtenAt: '2026-11-20T14:02:00.000Z',
 });
 
-/** `[-gone-]`, `{+new+}`, and a line for each block. */
+/** Renders one line per block, with `[-removed-]` and `{+added+}` marks. */
 function written(part: Part): string {
   if (typeof part === 'string') return part;
   const inside = part.in.map(written).join('');
@@ -61,7 +61,7 @@ test('TS-13 tables are compared by cells, checklists by items', () => {
   assert.equal(shown(list(false), list(true)), '☐[-Milk-]\n☑{+Milk+}\n☐Tea\n');
 });
 
-test('TS-13 a link or picture that moves along is the same', () => {
+test('TS-13 a link or picture that only shifts is unchanged', () => {
   const rest = 'See [[plan]] and ![Valve](valve.png), or https://example.org.';
   assert.equal(
     shown(version(rest), version(`New above.\n\n${rest}`)),
@@ -80,7 +80,7 @@ test('TS-13 deletions, records and other texts have no marks', () => {
   assert.equal(shown(version('x', 'text/plain'), version('y', 'text/plain')), null);
 });
 
-test('TS-13 without its marks the page is either version', () => {
+test('TS-13 dropping either kind of mark yields the other version', () => {
   const line = fc.constantFrom(
     '',
     '# Plan',

@@ -1,4 +1,4 @@
-/** Times as people say them, and a folder on its way back to one. */
+/** Tests parsing typed times and restoring a folder to a time. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +27,7 @@ const TIMES = [
   new Date(2025, 11, 20, 0, 0),
 ];
 
-test('TS-122 a version stands under its day and time', () => {
+test('TS-122 a version is labelled with its day and time', () => {
   const said = (formats = WHOLE_DAY): string[] =>
     TIMES.map((at) => momentWords(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
   assert.deepEqual(said(), [
@@ -47,14 +47,14 @@ test('TS-122 a version stands under its day and time', () => {
   assert.equal(momentWords('?', NOW), 'Unknown time');
 });
 
-test('TS-122 the words for a time can be typed', () => {
+test('TS-122 a displayed time can be typed back in', () => {
   for (const at of TIMES) {
     for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
       assert.equal(readMoment(momentWords(at.toISOString(), NOW, formats), NOW), at.getTime());
   }
 });
 
-/** On Monday, 21 December 2026, 9:30. */
+/** The current time is Monday, 21 December 2026, 9:30. */
 const MEANT: readonly [
   typed: string,
   ...at: readonly [year: number, month: number, day: number, hour: number, minute: number],
@@ -103,7 +103,7 @@ test('TS-122 a time is read as people type it', () => {
   assert.equal(readMoment('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
 });
 
-test('TS-122 a day without a time is meant as it ended', () => {
+test('TS-122 a day without a time means the end of that day', () => {
   for (const [typed, day] of [
     ['yesterday', 20],
     ['last Monday', 14],
@@ -125,7 +125,7 @@ test('TS-122 a day without a time is meant as it ended', () => {
   );
 });
 
-test('TS-122 what is no time in the past is refused with its reason', () => {
+test('TS-122 invalid and future times are refused with a reason', () => {
   for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
     assert.match(String(readMoment(wrong, NOW)), /Type it like/, wrong);
   for (const wrong of [
@@ -142,7 +142,7 @@ test('TS-122 what is no time in the past is refused with its reason', () => {
   assert.match(String(readMoment('today', NOW)), /type a time as well/);
 });
 
-/** Records written second after second. */
+/** Records written one second apart. */
 const work = (by: string, count: number, hour: number, first = 0, minute = 0) =>
   Array.from({ length: count }, (_, at) => ({
     key: `${by} ${first + at}`,
@@ -151,7 +151,7 @@ const work = (by: string, count: number, hour: number, first = 0, minute = 0) =>
   }));
 const clock = (hour: number, second = 0, minute = 0): number => new Date(2026, 11, 20, hour, minute, second).getTime();
 
-test('TS-121 much work of one person is offered to go back behind', () => {
+test('TS-121 a bulk edit is suggested as a restore point', () => {
   assert.deepEqual(
     manyChanged([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
     [
@@ -162,7 +162,7 @@ test('TS-121 much work of one person is offered to go back behind', () => {
   );
 });
 
-test('TS-121 the same records changed twice are two works', () => {
+test('TS-121 two passes over the same records are two bulk edits', () => {
   const [first, second] = [work('ann', 30, 14), work('ann', 20, 14, 5, 4)];
   assert.deepEqual(
     manyChanged([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
@@ -179,7 +179,7 @@ test('TS-121 the same records changed twice are two works', () => {
   );
 });
 
-test('TS-121 where not all is known, nothing of a work is left out', () => {
+test('TS-121 with an incomplete history the restore point precedes the whole edit', () => {
   const [anns = assert.fail()] = manyChanged(work('ann', 20, 14, 10));
   assert.equal(
     momentBefore(anns, work('ann', 20, 14, 10)),
@@ -193,7 +193,7 @@ test('TS-121 where not all is known, nothing of a work is left out', () => {
   );
 });
 
-test('TS-121 what hides a work is looked up, and its moment is exact', async () => {
+test('TS-121 histories reveal the exact start of a hidden bulk edit', async () => {
   // Ann has changed all thirty, Ben repaired ten of them, and Ann changed the others again.
   const now = [...work('ann', 20, 14, 0, 5), ...work('ben', 10, 15)].map((write, at) => ({
     ...write,
@@ -231,7 +231,7 @@ test('TS-121 what hides a work is looked up, and its moment is exact', async () 
   assert.equal(back.at, beforeMs, 'what is typed for another look changes nothing of this one');
 });
 
-test('TS-121 a preview says nothing of the time looked at before', async () => {
+test('TS-121 a preview ignores responses for the previous time', async () => {
   const version = (value: string) => sibling('a:1', value, { contentType: 'application/json' });
   const slow = Promise.withResolvers<undefined>();
   const answers = [slow.promise.then(() => version('{"n":1}')), Promise.resolve(version('{"n":2}'))];
@@ -272,7 +272,7 @@ test('TS-121 a preview says what becomes of each record', async () => {
   assert.deepEqual([...back.words], [['k000', 'n: 2 → 1']]);
 });
 
-/** Every second record was another one then; of the last nobody knows. */
+/** Every second record differed at that time, and the state of the last record is unknown. */
 function api() {
   const asked: Params<'restorePart'>[] = [];
   const undone: string[] = [];
@@ -342,7 +342,7 @@ test('TS-121 the undo is offered until nothing is left of it', async () => {
   assert.deepEqual(wentBack.open, [second]);
 });
 
-test('TS-122 what was written before a stop can be taken back', async () => {
+test('TS-122 a stopped restore can be undone', async () => {
   const calls = api();
   const back = new GoingBack(calls, 'b', KEYS);
   await back.look();
@@ -354,7 +354,7 @@ test('TS-122 what was written before a stop can be taken back', async () => {
   assert.equal(calls.undone.length, 50);
 });
 
-test('TS-121 what went back before it broke off can be taken back', async () => {
+test('TS-121 a failed restore can be undone', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' } as const;
   const lost = new CallError('ENGINE_UNREACHABLE', 'Ringleaf does not answer.');
   for (const [answer, trouble, written] of [
@@ -377,7 +377,7 @@ test('TS-121 what went back before it broke off can be taken back', async () => 
   }
 });
 
-test('TS-122 an undo that is stopped goes on later', async () => {
+test('TS-122 a stopped undo can be resumed', async () => {
   const calls = api();
   const back = new GoingBack(calls, 'b', KEYS);
   await back.look();
@@ -390,7 +390,7 @@ test('TS-122 an undo that is stopped goes on later', async () => {
   assert.deepEqual([back.phase, back.written, back.undone, calls.undone.length], ['undone', 0, 59, 60]);
 });
 
-test('TS-122 what somebody changes after the look stays', async () => {
+test('TS-122 records changed after the preview are skipped', async () => {
   const calls = api();
   const back = new GoingBack(calls, 'b', ['k000', 'k002']);
   await back.look();

@@ -1,4 +1,4 @@
-/** The trash of a bucket: paged past the living, live, and honest about what cannot come back. */
+/** Tests the trash of a bucket: paging, live updates, undeleting and its failures. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,6 +6,7 @@ import type { ApiEvent, HistoryResult, KeyRow, Params, Sibling } from '../../../
 import { conflictCountWords } from '../../../../../renderer/context/conflict-count.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
+import { withMemberCalls } from '../../member-calls.ts';
 
 const { TeamTrash } = await import('../../../../../renderer/features/history/team-trash.svelte.ts');
 const { Trash } = await import('../../../../../renderer/features/history/trash.svelte.ts');
@@ -43,7 +44,7 @@ async function setUp(
   };
   const trash = new Trash(
     {
-      api: {
+      api: withMemberCalls({
         get: fake.get,
         put: fake.put,
         delete: fake.delete,
@@ -61,9 +62,8 @@ async function setUp(
             merging: 'people',
           } as const),
         history: () => Promise.resolve({ context: 'c0', versions, replies: [], ...lacks }),
-      },
-      read: () => Promise.resolve(fake.read),
-      put: fake.put,
+      }),
+
       onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
       onReconnect: () => () => undefined,
       nameOf: (id) => id,
@@ -93,7 +93,7 @@ test('TS-8 only deleted keys are listed, page by page', async () => {
   assert.equal(world.asked, 25);
 });
 
-test('TS-8 many deleted keys are read as far as somebody looks', async () => {
+test('TS-8 a long trash is loaded on demand', async () => {
   const { trash, world } = await setUp(Array.from({ length: 5_000 }, (_, at) => row(name(at), true)));
   assert.deepEqual([world.asked, listed(trash).length], [1, 1_000]);
 });
@@ -110,7 +110,7 @@ test('TS-8 the list follows what happens to keys', async () => {
   assert.deepEqual(listed(trash), ['a'], 'who cannot be asked about takes nothing away');
 });
 
-test('TS-9 the last value comes back and can go again', async () => {
+test('TS-9 undelete restores the last value and can be undone', async () => {
   const { trash, fake, said } = await setUp([row('k', true)], [sibling('ada:2', null), sibling('ada:1', 'last')]);
   await trash.undelete('k');
   assert.deepEqual(fake.values(), ['last']);
@@ -121,7 +121,7 @@ test('TS-9 the last value comes back and can go again', async () => {
   assert.deepEqual(fake.values(), [null]);
 });
 
-test('TS-126 who may keep a newer version is named', async () => {
+test('TS-126 undelete names devices that may have a newer version', async () => {
   const partial = { silent: ['ben', 'cleo'], cut: false };
   const { trash, said } = await setUp([row('k', true)], [sibling('ada:1', 'old')], 10, { partial, gap: true });
   await trash.undelete('k');
@@ -184,16 +184,15 @@ test('TS-8 the trash of all folders is sorted by time', async () => {
   const fake = new FakeApi([sibling('bo:1', null)]);
   const trash = new TeamTrash(
     {
-      api: {
+      api: withMemberCalls({
         get: fake.get,
         put: fake.put,
         delete: fake.delete,
-        keys: ({ bucket }) => Promise.resolve({ keys: folders[bucket] ?? [] }),
+        keys: ({ bucket }: Params<'keys'>) => Promise.resolve({ keys: folders[bucket] ?? [] }),
         getBucket: () => Promise.reject(new Error('not asked')),
         history: () => Promise.resolve({ context: 'c0', versions: [sibling('ada:1', 'last')], replies: [] }),
-      },
-      read: () => Promise.resolve(fake.read),
-      put: fake.put,
+      }),
+
       onEvent: () => () => undefined,
       onReconnect: () => () => undefined,
       nameOf: (id) => id,

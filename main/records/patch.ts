@@ -1,0 +1,86 @@
+/**
+ * Changes some fields of a JSON record. The rest of its text stays byte for byte, and the write replaces only the
+ * version that it was based on, so concurrent edits are merged or kept as siblings.
+ */
+import { ApiError } from '../contract/api-error.ts';
+import type { Api, FieldPatch, Params, PatchResult, ReadResult, KeyName } from '../contract/index.ts';
+import { readRecord, withField } from '../shared/fields/record.ts';
+import { parseSource } from '../shared/merge/json-source.ts';
+import { readKey } from '../shared/reads.ts';
+
+interface RecordVersion {
+  readonly text: string;
+  readonly context: string;
+  /** The JSON text of each field. */
+  readonly fields: ReadonlyMap<string, string>;
+}
+
+/**
+ * A field whose condition fails is skipped. With `seen`, it is written anyway, but only `seen.context` is replaced:
+ * the other person's edit of that field survives as a sibling.
+ *
+ * @throws ApiError if a change is unconditional and the key does not hold exactly one record.
+ */
+export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
+  const { bucket, key, fields, seen, ...options } = params;
+  const read = await (options.fallback === true ? readKey(api, { bucket, key }) : api.get({ bucket, key }));
+  const current = recordIn(read);
+  const isConditional = fields.every(({ ifOneOf }) => ifOneOf !== undefined);
+  if (current === undefined && !isConditional) throw notOneRecord(read);
+
+  const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
+    current !== undefined && (ifOneOf?.includes(current.fields.get(field) ?? null) ?? true);
+  const applied = seen === undefined ? fields.filter(holds) : fields;
+  const base = current ?? (seen && parseRecord(seen.text, seen.context));
+  if (base === undefined) return { applied: [], text: null, context: read.context };
+
+  const changes = applied.filter(({ field, to }) => (base.fields.get(field) ?? null) !== to);
+  const result = { applied: applied.map(({ field }) => field), text: base.text, context: base.context };
+  if (changes.length === 0 && isConditional) return result;
+
+  const text = changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), base.text);
+  const context = seen === undefined || fields.every(holds) ? base.context : seen.context;
+  const contentType = read.siblings[0]?.contentType || 'application/json';
+  const write = await api.put({
+    ...options,
+    bucket,
+    key,
+    value: text,
+    encoding: 'utf8',
+    contentType,
+    ...(context !== '' && { context }),
+  });
+  return { ...result, text, context: write.context, write };
+}
+
+const queues = new WeakMap<object, Map<string, Promise<unknown>>>();
+
+/** Runs the patches of one key at one member in sequence. Otherwise they would read the same version and become siblings. */
+export function inKeyOrder<T>(member: object, { bucket, key }: KeyName, run: () => Promise<T>): Promise<T> {
+  const lastByKey = queues.get(member) ?? new Map<string, Promise<unknown>>();
+  queues.set(member, lastByKey);
+  const id = `${bucket}\0${key}`;
+  const result = (lastByKey.get(id) ?? Promise.resolve()).then(run);
+  const settled: Promise<unknown> = result
+    .catch(() => undefined)
+    .then(() => lastByKey.get(id) === settled && lastByKey.delete(id));
+  lastByKey.set(id, settled);
+  return result;
+}
+
+function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordVersion | undefined {
+  const text = only?.encoding === 'utf8' ? only.value : null;
+  return text === null || others.length > 0 ? undefined : parseRecord(text, context);
+}
+
+function parseRecord(text: string, context: string): RecordVersion | undefined {
+  const parsed = parseSource(text);
+  const fields = 'root' in parsed ? readRecord(text, parsed.root) : undefined;
+  return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };
+}
+
+function notOneRecord({ siblings }: ReadResult): ApiError {
+  if (siblings.every(({ deleted }) => deleted)) return new ApiError('NOT_FOUND', 'There is no record with this key.');
+  if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', 'This key has several versions. Merge them first.');
+  return new ApiError('BAD_REQUEST', 'The value is not a JSON object with unique field names.');
+}

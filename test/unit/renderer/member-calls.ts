@@ -1,0 +1,28 @@
+/** Adds the member's real record operations to a fake client that implements only the basic calls. */
+import type { Api } from '../../../main/contract/index.ts';
+import { withFallback } from '../../../main/engine/offline-fallback.ts';
+import { deleteRecord, restoreVersion, undelete } from '../../../main/history/deletion.ts';
+import { patch } from '../../../main/records/patch.ts';
+
+type Basic = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
+type Operations = Pick<Api, 'put' | 'delete' | 'patch' | 'deleteRecord' | 'undelete' | 'restoreVersion'>;
+
+/** The fake's methods are looked up on each call, so a test may replace them later. */
+export function withMemberCalls<Fake extends object>(fake: Fake): Omit<Fake, keyof Operations> & Operations {
+  const basic = fake as Basic;
+  const api: Basic = {
+    get: (params) => basic.get(params),
+    history: (params) => basic.history(params),
+    put: (params) => withFallback(params, (options) => basic.put(options)),
+    delete: (params) => withFallback(params, (options) => basic.delete(options)),
+  };
+  const operations: Operations = {
+    put: api.put,
+    delete: api.delete,
+    patch: (params) => patch(api, params),
+    deleteRecord: (params) => deleteRecord(api, params),
+    undelete: (params) => undelete(api, params),
+    restoreVersion: (params) => restoreVersion(api, params),
+  };
+  return Object.assign(Object.create(fake) as Fake, operations);
+}
