@@ -26,7 +26,7 @@ const LAYERS = {
     ['device'],
     ['files', 'search', 'team'],
     ['records'],
-['history'],
+    ['history'],
     ['backup', 'sheets', 'status'],
     ['api'],
     ['member'],

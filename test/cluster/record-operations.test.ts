@@ -1,0 +1,85 @@
+/** Tests patch, undelete and the offline fallback on real members, over HTTP and from the command line. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { after, before, test } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { LAUNCHER, removeDir, startTeam, temporaryDir, type RunningMember } from './member-harness.ts';
+import { answered, writeToAll } from './team-steps.ts';
+
+const KEYS = '/v1/buckets/lab/keys';
+
+let dir = '';
+let members: RunningMember[] = [];
+
+before(async () => {
+  dir = await temporaryDir();
+  members = await startTeam(dir, 2);
+}, TIMEOUT);
+
+after(async () => {
+  await Promise.all(members.map((member) => member.kill()));
+  await removeDir(dir);
+});
+
+const ada = (): RunningMember => members[0] ?? assert.fail();
+const read = (key: string, r = 'all') => answered(() => ada().ask('GET', `${KEYS}/${key}?r=${r}`));
+const write = (key: string, type: string, body: string) =>
+  writeToAll(ada(), `${KEYS}/${key}`, { headers: { 'content-type': type }, body });
+const cli = (...words: readonly string[]) =>
+  spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
+
+async function remove(key: string): Promise<void> {
+  const context = String((await read(key)).headers['x-causal-context']);
+  const headers = { 'x-causal-context': context, 'idempotency-key': `delete-${key.replace('.', '-')}` };
+  assert.equal((await answered(() => ada().ask('DELETE', `${KEYS}/${key}`, { headers }))).status, 200);
+}
+
+test('TB-40 PATCH and ringleaf patch change single fields', TIMEOUT, async () => {
+  await write('scope', 'application/json', '{"price": 1.50, "room": "A"}');
+  const body = '{"set": {"serial": 12345678901234567890}, "unset": ["room"]}';
+  const answer = await ada().ask('PATCH', `${KEYS}/scope?fallback=true`, { body });
+  assert.equal(answer.json().siblings, 1, answer.text);
+  const run = cli('patch', 'lab', 'scope', '--fallback', '--set', 'lent=true', '--set', 'note=a=b');
+  assert.equal(run.status, 0, run.stderr);
+  const expected = '{"price": 1.50, "serial": 12345678901234567890, "lent": true, "note": "a=b"}';
+  assert.equal((await read('scope')).text, expected);
+});
+
+test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
+  await write('lamp', 'application/json', '{"a":1}');
+  for (const [body, cause] of [
+    ['', /not a JSON object/],
+    ['{}', /names no field/],
+    ['{"add": {"a": 1}}', /add: the body takes/],
+    ['{"unset": [1]}', /unset: the body takes/],
+    ['{"set": {"a": 2}, "unset": ["a"]}', /each field only once/],
+  ] as const) {
+    const answer = await answered(() => ada().ask('PATCH', `${KEYS}/lamp`, { body }));
+    assert.equal(answer.status, 400, answer.text);
+    assert.match(answer.text, cause);
+  }
+  assert.equal((await read('lamp')).text, '{"a":1}');
+  assert.equal(cli('patch', 'lab', 'missing', '--fallback', '--set', 'a=1').status, 2);
+  assert.equal(cli('patch', 'lab', 'lamp', '--set', 'a').status, 1);
+});
+
+test('TS-140 undelete restores a note with its picture', TIMEOUT, async () => {
+  await write('roof.md', 'text/markdown', '![roof](roof.png)');
+  await write('roof.png', 'image/png', 'picture');
+  for (const key of ['roof.md', 'roof.png']) await remove(key);
+  assert.equal(cli('undelete', 'lab', 'roof.md').stdout, 'undeleted lab roof.md\nundeleted lab roof.png\n');
+  assert.equal((await read('roof.png')).text, 'picture');
+  assert.deepEqual((await ada().ask('POST', `${KEYS}/roof.md/undelete`)).json(), { undeleted: [] });
+  assert.equal((await ada().ask('POST', `${KEYS}/never/undelete`)).status, 404);
+});
+
+test('QP-120 with fallback, an isolated member stores values and files once', TIMEOUT, async () => {
+  await members[1]?.kill();
+  assert.equal((await ada().ask('PUT', `${KEYS}/strict`, { body: 'x' })).status, 503);
+  for (const body of ['note', 'f'.repeat(1_200_000)]) {
+    const key = `alone-${body.length}`;
+    const answer = await ada().ask('PUT', `${KEYS}/${key}?fallback=true`, { body });
+    assert.deepEqual([answer.status, answer.json().siblings], [202, 1], answer.text);
+    assert.equal((await read(key, 'one')).text, body);
+  }
+});
