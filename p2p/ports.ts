@@ -48,12 +48,12 @@ export interface Gate {
 export type Lane = 'quorum' | 'bulk';
 
 /**
- * The bucket for file chunks. It is an ordinary bucket, so every release stores and repairs it; clients see only whole
+ * The bucket for file parts. It is an ordinary bucket, so every release stores and repairs it; clients see only whole
  * files.
  */
 export const PARTS_BUCKET = '.ringleaf-file-parts';
 
-/** File chunks are large and come in bursts, so they use the bulk lane. */
+/** File parts are large and come in bursts, so they use the bulk lane. */
 export function laneOfBucket(bucket: BucketName): Lane {
   return bucket === PARTS_BUCKET ? 'bulk' : 'quorum';
 }

@@ -94,7 +94,7 @@ export class ClientRequests {
       return;
     }
     const isOfFile = 'bucket' in command && command.bucket === PARTS_BUCKET;
-    // File requests make repair yield, but must not throttle other file chunks.
+    // File requests make repair yield, but must not throttle other file parts.
     if (isOfFile) this.#kernel.foreground += 1;
     else this.#kernel.servePeople();
     const reservation = new Reservation(weightOf(command), [this.#load]);
@@ -111,7 +111,7 @@ export class ClientRequests {
         respond(outcome);
         done();
       });
-    // A chunk's size is unknown until it has been read.
+    // A part's size is unknown until it has been read.
     if (command.kind === 'get') reads.take(Infinity, begin);
     else writes.take(weightOf(command), begin);
   }

@@ -125,8 +125,8 @@ export class Node {
     this.core = new Core(init);
     const { kernel, team, fencing, peerStats } = this.core;
     const pace = { reads: new PartPace(kernel, 2), writes: new PartPace(kernel, 1) };
-    // Peers' chunks get a separate pacer. With a shared one, two uploading members would each queue the other's copy
-    // behind their own chunk.
+    // Peers' parts get a separate pacer. With a shared one, two uploading members would each queue the other's copy
+    // behind their own part.
     this.peerLimiter = new PeerLimiter(kernel, new PartPace(kernel, 1));
     const trees = new MerkleTrees(kernel, team);
     this.#merkleTrees = trees;

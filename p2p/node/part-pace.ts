@@ -1,10 +1,10 @@
 /**
- * Throttles file chunks in favour of interactive requests. While such requests arrive, from clients or peers, chunks
- * run one after another, each followed by a pause as long as it took. A request thus waits for at most one chunk, and
- * gets half of a slow computer or network. Shortly after the last request, chunks run at full speed again.
+ * Throttles file parts in favour of interactive requests. While such requests arrive, from clients or peers, parts
+ * run one after another, each followed by a pause as long as it took. A request thus waits for at most one part, and
+ * gets half of a slow computer or network. Shortly after the last request, parts run at full speed again.
  *
  *     requests    ·         ·    ·          ·
- *     chunks   ■■■■■■■ ■   ■   ■   ■   ■   ■   ■■■■■■■■■
+ *     parts   ■■■■■■■ ■   ■   ■   ■   ■   ■   ■■■■■■■■■
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
@@ -15,7 +15,7 @@ interface Waiting {
   readonly sinceMs: number;
 }
 
-/** Longest delay for a chunk, so that its sender does not time out. */
+/** Longest delay for a part, so that its sender does not time out. */
 const WAIT_MS_MAX = 1_000;
 /** How often to check whether interactive requests have stopped. */
 const POLL_EVERY_MS = 50;
@@ -31,7 +31,7 @@ export class PartPace {
   #restedMs = Number.NEGATIVE_INFINITY;
   #isPolling = false;
 
-  /** @param atOnce Concurrent chunks allowed while throttling. */
+  /** @param atOnce Concurrent parts allowed while throttling. */
   constructor(kernel: Kernel, atOnce: number) {
     this.#kernel = kernel;
     this.#atOnce = atOnce;

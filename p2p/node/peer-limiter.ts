@@ -115,7 +115,7 @@ export class PeerLimiter {
 }
 
 /**
- * The size of a file chunk to be written here. Forwarded chunks are exempt: they were throttled at their origin, and
+ * The size of a file part to be written here. Forwarded parts are exempt: they were throttled at their origin, and
  * wait for peers that may be waiting for this member.
  */
 function partBytesIn(request: CountedRequest): number {

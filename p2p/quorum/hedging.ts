@@ -17,7 +17,7 @@ import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 
 /**
- * Delay multiplier for file chunks. Four are sent at once (2 MiB), and early hedging would send them twice over a slow
+ * Delay multiplier for file parts. Four are sent at once (2 MiB), and early hedging would send them twice over a slow
  * network.
  */
 const BULK_TIMES = 5;

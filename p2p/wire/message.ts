@@ -338,6 +338,6 @@ export function costOf(counted: CountedRequest, objectBytesMax: number): Request
     readonly cost: (request: CountedRequest, objectBytesMax: number) => RequestCost;
   };
   const found = cost(counted, objectBytesMax);
-  // File chunks are many and large, so they use the background budget and the bulk lane.
+  // File parts are many and large, so they use the background budget and the bulk lane.
   return 'bucket' in counted && counted.bucket === PARTS_BUCKET ? { ...found, account: 'upkeep', lane: 'bulk' } : found;
 }

@@ -424,7 +424,7 @@ export class PutCoordinator {
     return hinted;
   }
 
-  /** File chunks that this device owns get no hints, which would double their size. Anti-entropy delivers them. */
+  /** File parts that this device owns get no hints, which would double their size. Anti-entropy delivers them. */
   #toHint({ request: { ref }, hinted }: Put, missing: readonly MemberId[]): readonly MemberId[] {
     const isKeptAnyway =
       ref.bucket === PARTS_BUCKET && this.#team.preferenceList(ref).primaries.includes(this.#team.self);

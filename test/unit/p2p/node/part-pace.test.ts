@@ -1,4 +1,4 @@
-/** FI-24: throttling of file chunks during interactive requests. */
+/** FI-24: throttling of file parts during interactive requests. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
@@ -15,7 +15,7 @@ const BYTES = 100_000;
 const STEP_MS = 5;
 const NOTE: Command = { kind: 'get', bucket: 'notes', key: 'k' };
 
-/** A node with a clock, and chunks that each take a given time. */
+/** A node with a clock, and parts that each take a given time. */
 class World {
   readonly node: Node = testNode({ others: ['ben'] });
   readonly pace = new PartPace(this.node.core.kernel, 1);
@@ -71,7 +71,7 @@ test('FI-24 interactive requests get half of the time', () => {
   }, first);
 });
 
-test('FI-24 chunks are not throttled without interactive requests', () => {
+test('FI-24 parts are not throttled without interactive requests', () => {
   const world = new World();
   world.bring(4, 100);
   assert.equal(world.begun.length, 4);
@@ -83,7 +83,7 @@ test('FI-24 chunks are not throttled without interactive requests', () => {
   assert.equal(world.begun.length, 8, 'people have gone, and none is left behind');
 });
 
-test('FI-24 a stalled chunk does not delay others for long', () => {
+test('FI-24 a stalled part does not delay others for long', () => {
   const world = new World();
   world.ask();
   world.bring(50, 1e9);
@@ -93,7 +93,7 @@ test('FI-24 a stalled chunk does not delay others for long', () => {
 
 const NOW = { nowMs: 10_000, wallMs: 10_000 };
 
-/** Counts the disk reads of chunks. Dot leases are granted immediately. */
+/** Counts the disk reads of parts. Dot leases are granted immediately. */
 function partsIn(node: Node, effects: readonly Effect[]): number {
   return effects.reduce((sum, effect) => {
     if (effect.kind === 'lease')
@@ -110,7 +110,7 @@ function askedNode(others: readonly string[]): Node {
   return node;
 }
 
-test('FI-24 local chunk reads and writes are throttled', () => {
+test('FI-24 local part reads and writes are throttled', () => {
   const node = askedNode([]);
   const begun = (token: number, command: Command): number =>
     partsIn(node, node.step({ kind: 'client', token, command }, NOW));
@@ -128,7 +128,7 @@ test('FI-24 local chunk reads and writes are throttled', () => {
   assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
 });
 
-test("FI-24 a peer's chunks are throttled too", () => {
+test("FI-24 a peer's parts are throttled too", () => {
   const node = askedNode(['ben']);
   const dot = { actor: node.core.kernel.identity.actor, counter: 1 };
   const sibling = {

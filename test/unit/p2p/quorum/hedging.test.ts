@@ -78,7 +78,7 @@ test('QP-12 only a write keeps calling fallbacks after its reply', () => {
   }
 });
 
-test('QP-12 a file chunk has a longer hedge delay', () => {
+test('QP-12 a file part has a longer hedge delay', () => {
   const { hedging, request, timers } = hedged({ bucket: PARTS_BUCKET });
   hedging.begin(request);
   assert.deepEqual(

@@ -256,7 +256,7 @@ test('TS-11 a placement leaves out copies known to be replaced', () => {
   }
 });
 
-test("FI-7 a file's unconfirmed chunks count once, and get no hints", () => {
+test("FI-7 a file's unconfirmed parts count once, and get no hints", () => {
   const { ada, put, counts, crash, back } = team();
   crash('ben', 'cleo');
   for (const part of ['00000', '00001', '00002'])
