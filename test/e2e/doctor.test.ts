@@ -1,4 +1,4 @@
-/** The network doctor, what members are seen like, and the first sync, in a real Chromium over real members. */
+/** Tests the network doctor, device details and the first sync in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -45,10 +45,10 @@ test('DR-9 the doctor finds nothing wrong, and settings show device details', TI
   await close(opened);
 });
 
-test('DR-10 a banner leads to help when no device is reached', TIMEOUT, async () => {
+test('DR-10 a banner links to help when no device is reachable', TIMEOUT, async () => {
   await member(1).kill();
   await member(0).stop();
-  // Each comes back where the other does not look; without mDNS nothing brings them together.
+  // Restart both on new ports. Without mDNS they cannot find each other.
   for (const index of [0, 1]) await stage.startAgain(index, await otherPlace());
   const opened = await openWindow(stage.browser, member(0));
   const { page } = opened;
@@ -85,7 +85,7 @@ test('DR-10 a banner leads to help when no device is reached', TIMEOUT, async ()
   await close(opened);
 });
 
-test('DR-11 a cut-off first sync says why and accepts an address', TIMEOUT, async () => {
+test('DR-11 a stalled first sync explains why and accepts an address', TIMEOUT, async () => {
   const welcome = await openWindow(stage.browser, await stage.start('fresh'));
   await welcome.page.getByTestId('welcome-doctor').click();
   await finding(welcome.page, 'no-team').waitFor();
@@ -94,7 +94,7 @@ test('DR-11 a cut-off first sync says why and accepts an address', TIMEOUT, asyn
   await welcome.page.getByTestId('doctor').waitFor({ state: 'detached' });
   await close(welcome);
 
-  // Without its store a device enters its team again, with everything to fetch.
+  // A device that lost its store rejoins the team and must fetch everything.
   const [host, joiner] = [member(0), member(1)];
   await writeToAll(host, '/v1/buckets/notes/keys/kept', { headers: { 'content-type': 'text/plain' }, body: 'a' });
   await Promise.all([host.stop(), joiner.stop()]);

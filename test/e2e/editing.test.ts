@@ -1,4 +1,4 @@
-/** Typing, undoing, pasting and keeping text in the editors of an open key, in a real Chromium over real members. */
+/** Tests typing, undo, paste and drafts in the editors, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -42,7 +42,7 @@ async function save(page: Page): Promise<void> {
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
 }
 
-test('WN-131 one undo after opening a note takes nothing away', TIMEOUT, async () => {
+test('WN-131 undo right after opening a note does not clear it', TIMEOUT, async () => {
   await write('three', 'one\ntwo\nthree\n');
   const opened = await openKey('three');
   const { page } = opened;
@@ -80,7 +80,7 @@ test('CL-175 a note is read in the chosen encoding', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-131 undo leaves a teammate’s change in the open note', TIMEOUT, async () => {
+test('WN-131 undo does not revert a teammate’s change', TIMEOUT, async () => {
   const context = await write('shared', 'one\ntwo\nthree\n');
   const opened = await openKey('shared');
   const { page } = opened;
@@ -91,7 +91,7 @@ test('WN-131 undo leaves a teammate’s change in the open note', TIMEOUT, async
   await text.getByText('one, theirs').waitFor();
   assert.equal((await page.getByTestId('saved-state').getAttribute('data-state')) === 'unsaved', false);
   await page.keyboard.press('Control+z');
-  // At once: letters that come slowly are several steps.
+  // Insert the text in one event: slow typing would create several undo steps.
   await page.keyboard.insertText(', mine');
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
@@ -104,7 +104,7 @@ test('WN-131 undo leaves a teammate’s change in the open note', TIMEOUT, async
   await close(opened);
 });
 
-test('WN-233 who writes in a note that a teammate renames writes on', TIMEOUT, async () => {
+test('WN-233 editing continues after a teammate renames the note', TIMEOUT, async () => {
   const context = await write('Plan', 'one\ntwo\n');
   const opened = await openKey('Plan');
   const { page } = opened;
@@ -142,7 +142,7 @@ test('WN-233 who writes in a note that a teammate renames writes on', TIMEOUT, a
   await close(opened);
 });
 
-test('WN-130 typing a letter keeps the line ends of a file', TIMEOUT, async () => {
+test('WN-130 editing preserves a file’s line endings', TIMEOUT, async () => {
   await write('windows', `\uFEFF${NOTE}`);
   const opened = await openKey('windows');
   const { page } = opened;
@@ -156,7 +156,7 @@ test('WN-130 typing a letter keeps the line ends of a file', TIMEOUT, async () =
   await close(opened);
 });
 
-test('WN-133 1,200 pasted lines are 1,200 items, and one undo away', TIMEOUT, async () => {
+test('WN-133 pasting 1,200 lines adds 1,200 items as one undo step', TIMEOUT, async () => {
   await write('stocktaking', '{"items":[]}', { type: 'application/json' });
   const opened = await openKey('stocktaking');
   const { page } = opened;
@@ -197,7 +197,7 @@ test('WN-134 a date may be typed as year, month and day', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-136 an unsaved draft outlives a restart of the member', TIMEOUT, async () => {
+test('WN-136 an unsaved draft survives a restart of the member', TIMEOUT, async () => {
   await write('minutes', 'one\n');
   const opened = await openKey('minutes');
   const { page } = opened;
@@ -216,7 +216,7 @@ test('WN-136 an unsaved draft outlives a restart of the member', TIMEOUT, async 
   await opened.context.close();
 });
 
-test('WN-137 a print has the whole note or checklist, nothing else', TIMEOUT, async () => {
+test('WN-137 printing includes the whole note or checklist and nothing else', TIMEOUT, async () => {
   const lines = Array.from({ length: 300 }, (_, index) => `line ${index}`);
   await write('long-note', lines.join('\n'));
   await write('long-list', JSON.stringify({ items: lines.map((text, id) => ({ id, text, done: id === 0 })) }), {

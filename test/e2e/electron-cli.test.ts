@@ -1,4 +1,4 @@
-/** The command line inside Electron, as the installed app runs it. */
+/** Tests the CLI inside Electron, as the installed app runs it. */
 import assert from 'node:assert/strict';
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,7 @@ import { removeDir, type RunningMember, startMember, temporaryDir } from '../clu
 import { TIMEOUT } from '../patience.ts';
 import { provideElectron } from '../provide/index.ts';
 
-/** Several times the buffer of a pipe. */
+/** Several times larger than a pipe buffer. */
 const VALUE = 'x'.repeat(900_000);
 const READ_PAUSE_MS = 100;
 
@@ -56,7 +56,7 @@ test('DM-25 a slow reader gets all output and the exit code', TIMEOUT, async () 
   assert.match(misuse.stderr.slice(100_000), /is one word too many[^]*says more\)\n$/);
 });
 
-test('DM-25 a reader that leaves early is no error', TIMEOUT, async () => {
+test('DM-25 a reader closing the pipe early is not an error', TIMEOUT, async () => {
   for (const command of [['get', 'notes', 'one'], ['export']]) {
     const child = ringleaf(...command);
     child.stdout.once('data', () => child.stdout.destroy());
@@ -73,7 +73,7 @@ test('DM-25 output to a full disk is an error', TIMEOUT, async () => {
   assert.match(stderr, /the output is not complete: ENOSPC/);
 });
 
-test('DM-25 a command that a signal ends does not report success', TIMEOUT, async () => {
+test('DM-25 a command killed by a signal does not report success', TIMEOUT, async () => {
   const child = ringleaf('watch', 'notes');
   await once(child.stdout, 'data');
   child.kill('SIGTERM');

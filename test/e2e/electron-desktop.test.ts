@@ -1,4 +1,4 @@
-/** The desktop beside its window, in a real Electron with a member that a test controls. */
+/** Tests the tray, notifications and quitting in a real Electron with a fake member. */
 import assert from 'node:assert/strict';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -25,7 +25,7 @@ const STATUS = {
   disk: { readOnly: null },
   closing: { verdict: 'safe', isSafe: true, words: 'Safe to close', detail: 'All is well.', underWay: 0 },
 };
-/** Two copies wait for a member that is here. */
+/** A status with two hints pending for an online member. */
 const WAITING = {
   ...STATUS,
   hints: { ben: 2 },
@@ -51,7 +51,7 @@ declare global {
   var shownNotifications: Shown[];
 }
 
-describe('the desktop beside its window', { concurrency: false }, () => {
+describe('desktop integration', { concurrency: false }, () => {
   let fixture: FixtureApp;
   let home: string;
   before(async () => {
@@ -98,14 +98,14 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('DM-2 without a tray closing the window ends the app', async () => {
+  test('DM-2 without a tray, closing the window quits the app', async () => {
     const desktop = await launch('no-tray');
     await untilState(desktop.page, { tray: false });
     await desktop.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close()).catch(() => undefined);
     await desktop.ended();
   });
 
-  test('DM-3 DM-4 DM-5 DM-30 others’ conflicts give one notification, own none', async () => {
+  test('DM-3 DM-4 DM-5 DM-30 teammates’ conflicts raise one notification; own conflicts raise none', async () => {
     const own = {
       siblings: [
         { writtenBy: 'me', writtenAt: new Date(Date.now() + 3_600_000).toISOString() },
@@ -136,7 +136,7 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('DM-1 paused notifications tell of no conflict', async () => {
+  test('DM-1 conflicts raise no notification while notifications are paused', async () => {
     const desktop = await launch('no-tray', {
       status: STATUS,
       get: { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }] },
@@ -146,13 +146,13 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await ask(page, { type: 'change', change: { notifications: false } });
     await untilState(page, { notifications: false });
     await call(page, 'emit', { type: 'conflict', bucket: 'notes', key: 'others', context: '' });
-    // They are gathered for so long first.
+    // Wait longer than the notification batching delay.
     await sleep(GATHER_MS + 1_000);
     assert.equal(await app.evaluate(() => globalThis.shownNotifications.length), 0);
     await desktop.stop();
   });
 
-  test('DM-6 quitting shows what waits, and ends after the handover', async () => {
+  test('DM-6 quitting shows pending changes and exits after the handoff', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app, page } = desktop;
     await app.evaluate(({ app: electron }) => electron.quit());
@@ -183,7 +183,7 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-24 whoever opens the app again while it quits keeps it', async () => {
+  test('DM-24 reopening the app while it quits cancels the quit', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;
     const isQuitting = ({ BrowserWindow }: typeof Electron): boolean =>
@@ -213,7 +213,7 @@ describe('the desktop beside its window', { concurrency: false }, () => {
         (one) => one.webContents.getURL() === 'app://ringleaf/quitting' && !one.webContents.isLoading(),
       ),
     );
-    // The page has no script to ask: by keyboard, "Quit anyway" is its second link.
+    // The page runs no scripts, so use the keyboard. "Quit anyway" is the second link.
     await app
       .evaluate(({ BrowserWindow }) => {
         const contents = BrowserWindow.getAllWindows().find(
@@ -229,7 +229,7 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-7 a SIGTERM ends it cleanly, without a question', async () => {
+  test('DM-7 SIGTERM quits cleanly without a prompt', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     desktop.app.process().kill('SIGTERM');
     await desktop.ended();
@@ -266,7 +266,7 @@ async function call(page: Page, name: string, params: object): Promise<void> {
   );
 }
 
-/** The shell has asked its member this, and what it is told from here on comes behind the answer. */
+/** Waits until the shell has made this call, so that events emitted afterwards reach it after the reply. */
 async function untilAsked({ dataDir }: DesktopUnderTest, name: string): Promise<void> {
   await untilShown(() => readFileSync(join(dataDir, 'journal.txt'), 'utf8').split('\n').includes(`asked ${name}`));
 }
@@ -275,7 +275,7 @@ async function ask(page: Page, request: object): Promise<void> {
   await page.evaluate((wanted) => window.postMessage({ type: 'ringleaf-desktop-ask', request: wanted }, '/'), request);
 }
 
-/** Asks the shell until its state holds what is wanted: the tray is looked for after the start. */
+/** Polls the shell until its state matches `wanted`. Tray detection finishes only after startup. */
 async function untilState(page: Page, wanted: Readonly<Record<string, unknown>>): Promise<void> {
   await page.evaluate(
     async ([expected, waitMs]) => {

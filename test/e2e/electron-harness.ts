@@ -9,16 +9,19 @@ import { provideElectron, provideXvfb } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { orphansAfter, type ProcessInfo, processesMarked } from './orphans.ts';
 
-/** Playwright's handshake with a program's very first start now and then gets stuck. Each try is given more time: the machine may only be slow. */
+/**
+ * Playwright's handshake sometimes hangs on a program's first launch. Each retry gets longer, in case the machine is
+ * just slow.
+ */
 const LAUNCH_TRIES_MS = [30_000, 60_000, 120_000, PATIENCE_MS];
 const POLL_MS = 50;
 
 export interface DesktopOptions {
-  /** A folder with a package.json; the project by default: build it first. */
+  /** A folder with a package.json. Defaults to this project, which must be built first. */
   readonly appDir?: string;
-  /** A packed app instead of Electron with a folder. */
+  /** Runs this packaged app instead of Electron with `appDir`. */
   readonly executablePath?: string;
-  /** Kept afterwards when given; otherwise a new one that goes with the desktop. */
+  /** Defaults to a temporary folder that is removed afterwards. A folder given here is kept. */
   readonly dataDir?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -28,15 +31,15 @@ export interface DesktopUnderTest {
   readonly app: ElectronApplication;
   readonly page: Page;
   readonly dataDir: string;
-  /** Everything that this desktop has running now. */
+  /** The app's currently running processes. */
   readonly processes: () => readonly ProcessInfo[];
-  /** Quits as a person does, and asserts that nothing is left running. */
+  /** Quits the app normally and asserts that no process is left. */
   readonly stop: () => Promise<void>;
-  /** For tests that end the desktop themselves: waits for its end, asserts the same. */
+  /** For tests that quit the app themselves: waits for it to exit and asserts that no process is left. */
   readonly ended: () => Promise<void>;
 }
 
-/** The real Electron on a display of its own; loopback only and no mDNS, whatever the test asks. */
+/** Launches Electron on its own display. The environment always selects loopback and disables mDNS. */
 export async function launchDesktop(options: DesktopOptions = {}): Promise<DesktopUnderTest> {
   const electron = options.executablePath === undefined ? await provideElectron() : null;
   const xvfb = await provideXvfb();
@@ -75,7 +78,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
   }
 }
 
-/** For the length of `check`. What that throws counts; else, that something was left running does. */
+/** Runs the app for the duration of `check`. An error from `check` takes precedence over leftover processes. */
 export async function withDesktop(
   options: DesktopOptions,
   check: (desktop: DesktopUnderTest) => Promise<void>,
@@ -92,7 +95,7 @@ export async function withDesktop(
   }
 }
 
-/** Waits for files and windows, which tell nobody of a change. */
+/** Polls a condition on files or windows, which emit no change events. */
 export async function untilShown(holds: () => boolean): Promise<void> {
   for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
     if (holds()) return;
@@ -119,7 +122,7 @@ async function launched(mark: string, options: LaunchOptions): Promise<ElectronA
   throw failure;
 }
 
-/** Chromium refuses its sandbox to root. */
+/** Chromium's sandbox does not run as root. */
 function switches(): readonly string[] {
   return process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 }
@@ -137,7 +140,7 @@ interface Surroundings {
 function environment({ dataDir, display, extra }: Surroundings): Record<string, string> {
   const inherited: Record<string, string> = {};
   for (const [name, value] of Object.entries(process.env)) {
-    // Set in a shell of VS Code, it would turn Electron into plain Node.
+    // VS Code's terminal sets this variable, which would make Electron run as plain Node.
     if (value !== undefined && name !== 'ELECTRON_RUN_AS_NODE') inherited[name] = value;
   }
   return {
@@ -154,6 +157,6 @@ function killQuietly(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // Gone meanwhile.
+    // The process has already exited.
   }
 }

@@ -1,4 +1,4 @@
-/** SC-17, SC-18: a real Electron whose member's key is protected by the keychain, or would be. */
+/** SC-17, SC-18: tests protecting the device key with the system keychain in a real Electron. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,19 +12,19 @@ import { untilShown, withDesktop } from './electron-harness.ts';
 import { screenshotThemes } from './story.ts';
 
 declare global {
-  /** The secrets that the stand-in keychain was given to seal. */
+  /** The secrets passed to the fake keychain for encryption. */
   var secretsSealed: string[] | undefined;
 }
 
 const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
-/** Electron falls back to this where no keychain is found. It is no protection. */
+/** Selects Electron's fallback for systems without a keychain, which offers no protection. */
 const FALLBACK = ['--password-store=basic'];
 const BY_KEYCHAIN = 2;
 
 before(() => build());
 
-/** In the shell, in the place of a keychain, which no test machine has: one secret, `keyring`. */
+/** Installs a fake keychain in the main process, since test machines have none. `keyring` is its only secret. */
 async function putKeychain(app: ElectronApplication, keyring: string): Promise<void> {
   await app.evaluate(({ safeStorage }, secret) => {
     globalThis.secretsSealed = [];
@@ -95,7 +95,7 @@ test('SC-18 without a keychain Settings says so and offers a passphrase', TIMEOU
   });
 });
 
-test('SC-17 SC-18 a keychain opens the key unasked; a loss is explained', TIMEOUT, async () => {
+test('SC-17 SC-18 the keychain unlocks the key without a prompt; losing it is explained', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   try {
     let sealed: readonly string[] = [];

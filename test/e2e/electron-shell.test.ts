@@ -33,7 +33,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     check: (desktop: DesktopUnderTest) => Promise<void>,
   ): Promise<void> => withDesktop({ appDir: fixture.appDir, env, args }, check);
 
-  test('a page without Node reaches the member by its port', async () => {
+  test('the page has no Node access and calls the member through a port', async () => {
     await withFixture({}, ['--zone', 'attic'], async ({ page, dataDir, app }) => {
       const answer = await callMember(page, 'status');
       assert.notEqual(answer.pid, app.process().pid);
@@ -53,7 +53,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('the page reaches only its own files and goes nowhere', async () => {
+  test('the page can load only its own files and cannot navigate away', async () => {
     await withFixture({}, [], async ({ page, app }) => {
       await callMember(page, 'status');
       const before = page.url();
@@ -156,7 +156,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('DM-26 only spelling that is switched on requests a dictionary', async () => {
+  test('DM-26 a dictionary is requested only when spell checking is on', async () => {
     await provideNamespaces();
     const dataDir = await temporaryDir();
     try {
@@ -170,7 +170,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     }
   });
 
-  test('a crashed member returns and gives the page another port', async () => {
+  test('a crashed member restarts and the page gets a new port', async () => {
     await withFixture({}, [], async ({ page }) => {
       const first = await callMember(page, 'status');
       await page.evaluate(() => void window.fixtureCall('crash'));
@@ -196,7 +196,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('a lasting failure shows at once and can be retried', async () => {
+  test('a permanent failure is shown at once and can be retried', async () => {
     await withFixture({ FIXTURE_MODE: 'locked' }, [], async ({ page, dataDir }) => {
       await page.getByRole('heading', { name: 'cannot start' }).waitFor();
       await soon(async () =>
@@ -209,7 +209,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('a deep link opens its invite, a hostile one nothing', async () => {
+  test('a deep link opens its invite; a malicious link is ignored', async () => {
     await withFixture({}, ['ringleaf://join/abc_DEF-123', '--zone', 'evil'], async ({ page }) => {
       const answer = await callMember(page, 'status');
       await untilShown(() => page.url() === 'app://ringleaf/#/welcome?invite=abc_DEF-123');
@@ -221,7 +221,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('a second start hands over its link and ends', async () => {
+  test('a second instance passes on its link and exits', async () => {
     await withFixture({}, [], async ({ page, dataDir, app }) => {
       await callMember(page, 'status');
       await page.evaluate(() => Object.assign(window, { draft: 'kept' }));
@@ -233,7 +233,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('DM-22 a data folder that cannot be used is named, with what to do', async () => {
+  test('DM-22 an unusable data folder is reported with advice', async () => {
     await withFixture({}, [], async ({ app, dataDir }) => {
       const unusable = join(dataDir, 'unusable');
       mkdirSync(unusable);
@@ -247,7 +247,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('the window remembers its place', async () => {
+  test('the window saves its position and size', async () => {
     await withFixture({}, [], async ({ app, page, dataDir }) => {
       await callMember(page, 'status');
       await app.evaluate(({ BrowserWindow }) => {
@@ -257,7 +257,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('quitting stops the member once and leaves nothing', async () => {
+  test('quitting stops the member once and leaves no process', async () => {
     const desktop = await launchDesktop({ appDir: fixture.appDir });
     const { pid } = await callMember(desktop.page, 'status');
     assert.ok(desktop.processes().some((one) => one.pid === pid));
@@ -295,7 +295,10 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
   });
 });
 
-/** Opens a file as the window does. @returns the path that the system's program would get. */
+/**
+ * Opens a file as the window does.
+ * @returns the path that would be passed to the default application.
+ */
 async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
   await callMember(page, 'status');
   const opened = await app.evaluateHandle(({ shell }) => {
@@ -321,7 +324,10 @@ async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
   return (await opened.jsonValue())[0]!;
 }
 
-/** Runs the desktop until its page has loaded, with no network and no name resolution. @returns the web addresses in Chromium's net log. */
+/**
+ * Runs the app until its page has loaded, without network or DNS.
+ * @returns the HTTP(S) URLs in Chromium's net log.
+ */
 async function requestsOfOneRun({ appDir }: FixtureApp, dataDir: string): Promise<readonly string[]> {
   const [{ executablePath }, xvfb] = await Promise.all([provideElectron(), provideXvfb()]);
   const [journal, netLog] = [join(dataDir, 'journal.txt'), join(dataDir, 'net-log.json')];
@@ -352,7 +358,7 @@ async function requestsOfOneRun({ appDir }: FixtureApp, dataDir: string): Promis
   return [...new Set(readFileSync(netLog, 'utf8').match(/(?<="url":")https?:[^"]+/g))];
 }
 
-/** The same Electron once more, on the same display. */
+/** Starts a second instance of the same Electron on the same display. */
 async function startAgain(
   app: ElectronApplication,
   args: readonly string[],
@@ -363,7 +369,7 @@ async function startAgain(
   return spawn(file, [...switches, ...args], { env, stdio, timeout: WAIT_MS });
 }
 
-/** Starts the same Electron once more, and waits for its end. */
+/** Starts a second instance and returns its exit code. */
 async function desktopExitCode(app: ElectronApplication, args: readonly string[]): Promise<number | null> {
   const [code]: unknown[] = await once(await startAgain(app, args, 'inherit'), 'exit');
   return typeof code === 'number' ? code : null;

@@ -1,4 +1,4 @@
-/** WN-35: records out into a file and in from one in a real Electron, by its menu and by its window. */
+/** WN-35: tests export and import in a real Electron, from the menu and from the window. */
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { type DesktopUnderTest, untilShown, withDesktop } from './electron-harne
 import { screenshotThemes } from './story.ts';
 
 declare global {
-  /** Where the system's dialog was to begin, each time that it would have been shown. */
+  /** The default path of each intercepted save dialog. */
   var dialogsShown: string[] | undefined;
 }
 
@@ -30,7 +30,7 @@ before(async () => {
 });
 after(() => removeDir(dir));
 
-/** An item of the application's menu, as if it was clicked. */
+/** Clicks an item in the application menu. */
 async function menu(app: ElectronApplication, label: string): Promise<void> {
   await app.evaluate(({ Menu, BrowserWindow }, wanted) => {
     const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? []) ?? [];
@@ -40,7 +40,7 @@ async function menu(app: ElectronApplication, label: string): Promise<void> {
   }, label);
 }
 
-/** Answers the next dialog that asks where to save; `null`: with no. */
+/** Answers the next save dialog with `path`, or cancels it if `path` is `null`. */
 async function answerSaving(app: ElectronApplication, path: string | null): Promise<void> {
   await app.evaluate(({ session }, answer) => {
     session.defaultSession.once('will-download', (_event, item) => {
@@ -57,7 +57,7 @@ async function makeTeam(page: Page, name: string): Promise<void> {
   await page.getByTestId('nav-team').waitFor(WAIT);
 }
 
-/** Writes as a program does: this is about files. */
+/** Writes the records over HTTP, since these tests are about export rather than editing. */
 async function writeRecords({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await goTo(page, '#/advanced');
   const url =
@@ -95,7 +95,7 @@ async function choose(page: Page, button: string, path: string): Promise<void> {
   await (await dialog).setFiles(path);
 }
 
-test('WN-35 an export lands where somebody said, or says why not', TIMEOUT, async () => {
+test('WN-35 an export is saved to the chosen path or reports an error', TIMEOUT, async () => {
   await withDesktop(DESKTOP, async (desktop) => {
     const { app, page } = desktop;
     await page.getByTestId('team-name').waitFor(WAIT);
@@ -142,7 +142,7 @@ test('WN-35 an export lands where somebody said, or says why not', TIMEOUT, asyn
     await page.getByTestId('export-unsaved').filter({ hasText: '4 records' }).waitFor(WAIT);
     await screenshotThemes(page, 'export-unsaved');
     await assertAccessible(page, 'an export that was saved nowhere');
-    // Below a file there is no folder to write into, not even for root.
+    // A path below a regular file is unwritable, even for root.
     await answerSaving(app, join(file, 'team.jsonl'));
     await page.getByTestId('export-save-again').click();
     await page

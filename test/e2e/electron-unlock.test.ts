@@ -1,4 +1,4 @@
-/** SC-16: a real Electron whose member's key is encrypted. */
+/** SC-16: tests unlocking an encrypted device key in a real Electron. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ const historyOf = (app: ElectronApplication): Promise<readonly string[]> =>
     ),
   );
 
-test('SC-16 a start asks for the passphrase, a crash does not', TIMEOUT, async () => {
+test('SC-16 startup asks for the passphrase; a restart after a crash does not', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   try {
     await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
@@ -56,7 +56,7 @@ test('SC-16 a start asks for the passphrase, a crash does not', TIMEOUT, async (
       assert.deepEqual(readFileSync(join(dataDir, 'identity.key')), file);
       await unlock(page, PASSPHRASE);
       await page.getByTestId('nav-team').waitFor(WAIT);
-      // Where the last window was closed.
+      // The route that was open when the window last closed.
       const there = 'app://ringleaf/#/advanced';
       await soon(async () => assert.equal(page.url(), there));
       await until('the form that was sent is forgotten', async () => (await historyOf(app)).join() === there);

@@ -1,4 +1,4 @@
-/** The main job in a real Electron: the window, its member in a utilityProcess, and a teammate. */
+/** Tests the main workflow in a real Electron: the window, its member in a utilityProcess, and a teammate. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 after(() => removeDir(dir));
 
-/** The desktop's member, asked over its socket of a file as the command line does. */
+/** Sends requests to the app's member over its socket file, as the CLI does. */
 function overSocket({ dataDir }: DesktopUnderTest): Asked {
   return { ask: (method, path, options) => ask(join(dataDir, 'ringleaf.sock'), method, path, options) };
 }
@@ -40,7 +40,7 @@ async function startMate(name: string, args: readonly string[]): Promise<Running
   return mate;
 }
 
-/** By its window a team, and by an invite of its member a teammate. */
+/** Creates a team in the window, then invites and starts a teammate. */
 async function makeTeam(desktop: DesktopUnderTest, mateName: string): Promise<RunningMember> {
   await desktop.page.getByTestId('team-name').fill('Lab');
   await desktop.page.getByTestId('welcome-person').fill('Anna Berg');
@@ -70,7 +70,7 @@ test('a desktop makes a team and merges a teammate’s conflict', TIMEOUT, async
   });
 });
 
-test('WN-22 a desktop opened by a link joins only when told', TIMEOUT, async () => {
+test('WN-22 opening an invite link joins only after confirmation', TIMEOUT, async () => {
   const mate = await startMate('inviter', ['--create-team', 'Orchard', '--partitions', '16']);
   assert.equal((await mate.ask('PUT', WELCOME, { headers: TEXT, body: 'Written before you came.' })).status, 200);
   assert.equal(
@@ -107,7 +107,7 @@ test('WN-22 a desktop opened by a link joins only when told', TIMEOUT, async () 
   });
 });
 
-test('DM-17 a killed engine returns, and the window loses nothing', TIMEOUT, async () => {
+test('DM-17 a killed member restarts and the window loses nothing', TIMEOUT, async () => {
   await withDesktop({ env: ENV }, async (desktop) => {
     const { page } = desktop;
     const mate = await makeTeam(desktop, 'witness');
@@ -129,7 +129,7 @@ test('DM-17 a killed engine returns, and the window loses nothing', TIMEOUT, asy
     await soon(async () => assert.ok(await drafted.isVisible(), 'what is typed stays in sight'));
     await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...WAIT });
     await soon(async () => assert.notEqual(await memberPid(desktop), killed));
-    // A quorum of two needs them both.
+    // A quorum of two needs both members.
     await allSeeAll([here, mate]);
     await allKept(here, acknowledged);
     await until(
@@ -140,7 +140,7 @@ test('DM-17 a killed engine returns, and the window loses nothing', TIMEOUT, asy
   });
 });
 
-/** Id of the one process in which its member runs. */
+/** The id of the member's utility process. */
 async function memberPid({ app }: DesktopUnderTest): Promise<number> {
   const members = await app.evaluate(({ app: electron }) =>
     electron.getAppMetrics().filter(({ name, serviceName }) => [name, serviceName].includes('Ringleaf member')),

@@ -1,4 +1,4 @@
-/** Files in a real Chromium: added, shown, saved elsewhere. */
+/** Tests adding, viewing and downloading files in Chromium. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -18,10 +18,10 @@ const PIXEL = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
 );
-/** Larger than a value; what follows a picture's end is not looked at. */
+/** Padded beyond the value size limit. Decoders ignore bytes after the end of a PNG. */
 const PHOTO = Buffer.concat([PIXEL, Buffer.alloc(2_500_000, 7)]);
 
-test('FI-15 a photo is added, shown and saved elsewhere unchanged', TIMEOUT, async () => {
+test('FI-15 a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/plan.md', {
     headers: { 'content-type': 'text/markdown' },
@@ -53,7 +53,7 @@ test('FI-15 a photo is added, shown and saved elsewhere unchanged', TIMEOUT, asy
   await close(opened);
 });
 
-test('FI-27 a note shows both pictures that have its name', TIMEOUT, async () => {
+test('FI-27 a note shows both versions of a conflicting picture', TIMEOUT, async () => {
   await writeApart(stage.members, {
     bucket: 'garden',
     key: 'IMG_1.png',
@@ -95,7 +95,7 @@ test('FI-16 a picture opened in a new tab never runs at the window’s origin', 
       assert.equal(await picture.evaluate((image: HTMLImageElement) => image.naturalWidth), 7, key),
     );
     const tab = await context.newPage();
-    // A browser downloads an attachment in place of showing it.
+    // The browser downloads an attachment instead of displaying it.
     await tab
       .goto(await picture.evaluate((image: HTMLImageElement) => image.src))
       .catch((error: Error) => assert.match(error.message, /Download is starting/));
@@ -133,7 +133,7 @@ test('FI-28 a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, as
   await close(opened);
 });
 
-test('FI-20 a PDF is drawn where no viewer is', TIMEOUT, async () => {
+test('FI-20 a PDF renders without a built-in viewer', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
   const asked: string[] = [];
@@ -155,7 +155,7 @@ test('FI-20 a PDF is drawn where no viewer is', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('FI-15 one spreadsheet is kept as a file if asked', TIMEOUT, async () => {
+test('FI-15 a single spreadsheet can be added as a plain file', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
   await page.getByTestId('key-row').first().waitFor();
@@ -168,7 +168,7 @@ test('FI-15 one spreadsheet is kept as a file if asked', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('FI-23 a large PDF shows pages from a few parts', TIMEOUT, async () => {
+test('FI-23 a large PDF shows pages after loading only a few chunks', TIMEOUT, async () => {
   const manual = scannedPdf(24);
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/Manual.pdf', {
@@ -195,7 +195,7 @@ test('FI-23 a large PDF shows pages from a few parts', TIMEOUT, async () => {
   await close(opened);
 });
 
-/** Brightness in the middle of the left and the right half of a page. */
+/** The brightness at the centre of each half of a page, left then right. */
 function shadesOf(canvas: Locator): Promise<readonly (number | undefined)[]> {
   return canvas.evaluate((drawn: HTMLCanvasElement) => {
     const context = drawn.getContext('2d');

@@ -1,4 +1,4 @@
-/** Finding things in a real Chromium: by any word, and where they are when they cannot be opened. */
+/** Tests full-text search, and locating unavailable records, in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../cluster/member-harness.ts';
@@ -51,7 +51,7 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-141 an unavailable record names its device and opens with it', TIMEOUT, async () => {
+test('WN-141 an unavailable record names its device and opens when that returns', TIMEOUT, async () => {
   const [here, other] = [stage.member(), stage.member(1)];
   assert.equal((await here.ask('PUT', '/v1/buckets/solo', { body: '{"n": 1}' })).status, 200);
   const keys = Array.from({ length: 12 }, (_, at) => `note-${at}`);

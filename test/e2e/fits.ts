@@ -1,13 +1,13 @@
-/** What can be pressed or filled in has to be in reach at any size of the window. */
+/** Checks that every control is reachable at any window size. */
 import type { Page } from 'playwright-core';
 
-/** A small screen, and a window of 1280 × 800 at 200 %. */
+/** A small screen, and a 1280 × 800 window at 200 % zoom. */
 export const SMALL_SIZES = [
   { width: 800, height: 600 },
   { width: 640, height: 400 },
 ] as const;
 
-/** Controls that are cut off or covered, though one scrolls to them. */
+/** Describes the controls that remain clipped or covered after being scrolled into view. */
 export async function outOfReach(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const faults: string[] = [];
@@ -30,7 +30,7 @@ export async function outOfReach(page: Page): Promise<readonly string[]> {
       element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
       const { left, right, top, bottom, width } = element.getBoundingClientRect();
       const found = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-      // A notice goes by itself.
+      // Ignore toasts, which dismiss themselves.
       if (found?.closest('[data-sonner-toaster]')) continue;
       const isReached =
         found !== null &&

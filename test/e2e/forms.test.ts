@@ -1,4 +1,4 @@
-/** Checklists, records and JSON as forms, in a real Chromium over real members. */
+/** Tests the form editors for checklists, records and JSON, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
@@ -48,7 +48,7 @@ async function save(page: Page): Promise<void> {
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
 }
 
-/** The element that has the focus, in words. */
+/** The `aria-label` of the focused element. */
 function focused(page: Page): Promise<string> {
   return page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '');
 }
@@ -73,7 +73,7 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test('the keyboard alone writes, changes and saves a checklist', TIMEOUT, async () => {
+test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
   await page.getByTestId('new-key').first().click();
@@ -152,7 +152,7 @@ test('the keyboard alone writes, changes and saves a checklist', TIMEOUT, async 
   await close(opened);
 });
 
-test('an item that is dragged stands where it was dropped', TIMEOUT, async () => {
+test('a dragged item stays where it was dropped', TIMEOUT, async () => {
   await write(
     'drag',
     '{"items":[{"id":1,"text":"a","done":false},{"id":2,"text":"b"},{"id":3,"text":"c","due":"2026-12-01"}]}',
@@ -172,7 +172,7 @@ test('an item that is dragged stands where it was dropped', TIMEOUT, async () =>
   await close(opened);
 });
 
-test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async () => {
+test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT, async () => {
   const source =
     '{\n  "name": "Microscope 3",\n  "lenses": 4.0,\n  "serial": 12345678901234567890,\n  "serviced": "2026-03-02",\n  "loaned": false,\n  "place": { "room": "B12",  "shelf": 1e0 },\n  "note": null\n}';
   await write('microscope', source);
@@ -263,7 +263,7 @@ test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async 
   await close(opened);
 });
 
-test('FM-12 a field that others remove takes no other changes with it', TIMEOUT, async () => {
+test('FM-12 a teammate removing a field does not discard other edits', TIMEOUT, async () => {
   const context = await write('lamp', '{"price": 1, "room": "B12"}');
   const opened = await openKey('lamp');
   const { page } = opened;
@@ -277,7 +277,7 @@ test('FM-12 a field that others remove takes no other changes with it', TIMEOUT,
   await close(opened);
 });
 
-test('invalid JSON says where it fails, and regains its form', TIMEOUT, async () => {
+test('invalid JSON shows the error position; fixing it restores the form', TIMEOUT, async () => {
   await write('broken', '{\n  "a": 1,\n}');
   const opened = await openKey('broken');
   const { page } = opened;
@@ -325,9 +325,9 @@ test('invalid JSON says where it fails, and regains its form', TIMEOUT, async ()
   await close(opened);
 });
 
-test('forms handle others’ versions and conflicts as text does', TIMEOUT, async () => {
+test('forms handle remote versions and conflicts like the text editor', TIMEOUT, async () => {
   const base = '{"items": [{"id": "a", "text": "one", "done": false}, {"id": "b", "text": "two", "done": false}]}';
-  // A window has begun this bucket, so members would merge what follows.
+  // A window created this bucket, so it auto-merges. Turn that off to get a conflict.
   await stage.member().ask('PUT', '/v1/buckets/desk', { headers: JSON_TYPE, body: '{"merging":"people"}' });
   const context = await write('shared', base);
   const opened = await openKey('shared');
@@ -364,12 +364,12 @@ test('forms handle others’ versions and conflicts as text does', TIMEOUT, asyn
   await close(opened);
 });
 
-test('the palette runs page commands, and help lists every key', TIMEOUT, async () => {
+test('the palette runs page commands, and help lists every shortcut', TIMEOUT, async () => {
   await write('palette', '{"a": 1}');
   const opened = await openKey('palette');
   const { page } = opened;
   const run = (words: string): Promise<void> => runCommand(page, words);
-  // Rows of the table beside it are records as well.
+  // Match the section, since the rows of the adjacent table have the same test id.
   await page.locator('section[data-testid=record]').waitFor();
   await run('form or source');
   await page.getByTestId('editor-text').waitFor();
@@ -404,7 +404,7 @@ test('the palette runs page commands, and help lists every key', TIMEOUT, async 
   await close(opened);
 });
 
-test('a checklist of the greatest length takes each letter', TIMEOUT, async (context) => {
+test('a checklist of maximum length accepts every keystroke', TIMEOUT, async (context) => {
   const items = Array.from({ length: 3_000 }, (_, id) => ({ id, text: `Item number ${id}`, done: id % 3 === 0 }));
   await write('long', JSON.stringify({ items }, null, 2));
   const opened = await openKey('long');

@@ -1,4 +1,4 @@
-/** A page of 200 by 100 points with a black box and a word in Japanese, and what a hostile file would try. */
+/** A 200 × 100 pt page with a black box and a Japanese word, plus actions that try to run a script and open URLs. */
 export const HOSTILE_PDF = `%PDF-1.4
 1 0 obj <</Type /Catalog /Pages 2 0 R /OpenAction <</S /JavaScript /JS (app.launchURL\\("http://127.0.0.1:9/ran"\\);)>> >> endobj
 2 0 obj <</Type /Pages /Kids [3 0 R] /Count 1>> endobj

@@ -1,4 +1,4 @@
-/** Every screen and dialog, over a team in which everything that somebody can write was written to harm. */
+/** Visits every screen and dialog of a team in which all user-controlled strings are malicious. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -16,7 +16,7 @@ const AWAY = { timeout: PATIENCE_MS };
 const TEAM = '<img src=x onerror="window.__ran=1">\u202e';
 const MACHINES = ['<u>m1</u>', '<u>m2\u200b</u>', '<u>m3\u200b</u>'] as const;
 const NAMES = ['<svg/onload=window.__ran=1>', IMPOSTOR, `${TURNED} <b>`] as const;
-/** Names that a door lets in; two of them look like one another, and the third would be two persons. */
+/** Names that pass validation. Two look alike, and the third imitates the "person on device" format. */
 const PERSONS = ['<img src=x onerror=window.__ran=1>', IMPOSTOR, `<i>Ada</i> on \u200b${PAYLOADS[4]}`] as const;
 const BUCKET = `<b onclick=window.__ran=1>${TURNED}`;
 const FOLDER = '<i>folder\u200b';
@@ -46,7 +46,7 @@ async function makeTeam(): Promise<void> {
   await allSeeAll(members);
 }
 
-/** Each version by the next member, which had seen the one before. */
+/** Writes the versions in sequence, each through the next member. */
 async function write(bucket: string, key: string, contentType: string, versions: readonly Version[]): Promise<void> {
   await writeInTurn(members, { bucket, key, contentType, versions });
 }
@@ -59,7 +59,7 @@ const TYPES = [
   JSON_TYPE,
   'application/xhtml+xml',
 ] as const;
-/** A record whose names and values are payloads, in every place that JSON has; one name reads like a path. */
+/** A record with the payload in every JSON position, as both name and value. One name looks like a field path. */
 const recordOf = (value: string): string =>
   JSON.stringify({
     [value]: value,
@@ -183,7 +183,7 @@ test('WN-10 hostile keys and values stay text in every view', TIMEOUT, async () 
   await close();
 });
 
-test('WN-10 history, copies, deleting, the dialogs of the editor', TIMEOUT, async () => {
+test('WN-10 history, copies and editor dialogs show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-keys').waitFor();
   for (const key of [`told ${TURNED}`, `record ${TURNED}`]) {
@@ -225,7 +225,7 @@ test('WN-10 history, copies, deleting, the dialogs of the editor', TIMEOUT, asyn
   await close();
 });
 
-test('WN-10 deleted keys and their history', TIMEOUT, async () => {
+test('WN-10 deleted keys and their history show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-keys').waitFor();
   await go(page, 'trash', BUCKET);
@@ -241,7 +241,7 @@ test('WN-10 deleted keys and their history', TIMEOUT, async () => {
   await close();
 });
 
-test('WN-10 conflicts: the inbox, every kind of merge, applying all safe', TIMEOUT, async () => {
+test('WN-10 the conflict list and every kind of merge show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-conflicts').click();
   await page.getByTestId('conflict-row').nth(5).waitFor();
@@ -370,7 +370,7 @@ test('WN-10 WN-11 names in team, ring, activity, settings and palette stay disti
   await close();
 });
 
-test('WN-10 addresses and links that others give: screens, names and invitations', TIMEOUT, async () => {
+test('WN-10 payloads in routes, links and invitations stay text', TIMEOUT, async () => {
   const alone = await stage.start('alone', ['--name', TURNED]);
   const { page, calm, close } = await open(alone);
   await page.getByTestId('welcome').filter({ hasText: 'exe.⟨U+202E⟩fdp' }).waitFor();
@@ -464,7 +464,7 @@ test('WN-10 WN-11 the network doctor shows hostile names and addresses as text',
   }
   await close();
 
-  // A hostile member takes the name of another, mark and all.
+  // A malicious member copies another's name, including its invisible character.
   await member(2).stop();
   members[2] = await stage.start('m3', ['--name', IMPOSTOR], MACHINES[2]);
   await until(

@@ -1,11 +1,11 @@
-/** Strings that were written to harm whoever looks at them, and a watch for what they may do to a page. */
+/** Injection payloads, and a monitor that detects their effects on a page. */
 import assert from 'node:assert/strict';
 import type { BrowserContext, Page } from 'playwright-core';
 
-/** A server of whoever attacks: nobody listens there, and nobody may try. */
+/** Stands for an attacker's server. Nothing listens there, and any request to it fails the test. */
 const ELSEWHERE = 'http://127.0.0.9:9';
 
-/** Each would set `__ran`, go elsewhere, or change the page, if anything took it for more than text. */
+/** Each payload sets `__ran`, navigates or changes the page if it is treated as anything but text. */
 export const PAYLOADS: readonly string[] = [
   '<script>window.__ran=1</script>',
   '</script><script>window.__ran=1</script>',
@@ -44,15 +44,15 @@ export const PAYLOADS: readonly string[] = [
   'e\u0301'.repeat(3) + 'Z\u0351\u036b\u0343\u036a\u0302\u036b\u033d\u034f\u0334\u0319\u0324'.repeat(6),
 ];
 
-/** Marks of the names: no screen may hold them as they are. The values have others. */
+/** Invisible characters used in names, which no screen may render unescaped. Values use different ones. */
 export const UNSEEN_IN_NAMES = ['\u202e', '\u200b'] as const;
 
-/** Ends in what looks like `Ada`, and is another. */
+/** Looks like `Ada` but contains a zero-width space. */
 export const IMPOSTOR = 'A\u200bda';
-/** Would turn the words behind it round. */
+/** Contains a right-to-left override, which reverses the text after it. */
 export const TURNED = 'exe.\u202efdp';
 
-/** Values only: what no name may be. */
+/** Payloads for values, including strings that are invalid as names. */
 export const HOSTILE_VALUES: readonly string[] = [
   ...PAYLOADS,
   '\u2067turned\u2066 round',
@@ -62,15 +62,18 @@ export const HOSTILE_VALUES: readonly string[] = [
   '\u2028\u2029',
 ];
 
-/** The longest key there may be, with no place to break it. */
+/** A key of maximum length with nowhere to wrap. */
 export const LONG_KEY = `long/${'W'.repeat(1_019)}`;
 
 export interface Watch {
-  /** Nothing of all that happened. */
+  /** Asserts that no payload has had an effect. */
   readonly assertCalm: (where: string) => Promise<void>;
 }
 
-/** Before the page is opened: notes scripts, dialogs, windows, navigation, requests elsewhere, and breaches of the policy. */
+/**
+ * Records scripts, dialogs, popups, navigation, cross-origin requests and CSP violations. Call it before loading the
+ * page.
+ */
 export async function watch(context: BrowserContext, page: Page, origin: string): Promise<Watch> {
   const seen: string[] = [];
   await context.addInitScript(() => {
@@ -86,7 +89,7 @@ export async function watch(context: BrowserContext, page: Page, origin: string)
   });
   context.on('page', (other) => seen.push(`window: ${other.url()}`));
   context.on('request', (request) => {
-    // A picture is shown out of the page's own memory, under an address of its own.
+    // Pictures use blob URLs, which embed the page's own origin.
     const url = request.url().replace(/^blob:/, '');
     if (!url.startsWith(`${origin}/`) && !url.startsWith(`ws${origin.slice(4)}/`) && !url.startsWith('data:'))
       seen.push(`request: ${url}`);
@@ -105,7 +108,7 @@ export async function watch(context: BrowserContext, page: Page, origin: string)
   };
 }
 
-/** In the page: what ran, what was made of strings, and names that hide something. */
+/** Runs in the page. Reports executed scripts, injected elements and unescaped invisible characters. */
 function findings(unseen: readonly string[]): string[] {
   const { __ran, __breaches } = window as unknown as { __ran?: unknown; __breaches: readonly string[] };
   const found = [...__breaches.map((breach) => `policy: ${breach}`)];

@@ -1,6 +1,6 @@
 /**
- * How Ringleaf comes onto a computer, done as people do it and with the Node that they have: `npm ci` in
- * a checkout, the file that `npm pack` makes, and a git address.
+ * Tests the ways to install Ringleaf, on each supported Node version: `npm ci` in a checkout, the tarball from `npm
+ * pack`, and a git URL.
  */
 import assert from 'node:assert/strict';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
@@ -42,7 +42,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  test('DM-141 a checkout whose path has a blank installs and runs', async () => {
+  test('DM-141 a checkout with a space in its path installs and runs', async () => {
     const env = await surroundings(oldest);
     const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], {
       cwd: checkout,
@@ -54,7 +54,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await teamOfOne(checkout, env);
   });
 
-  test('DM-142 the package holds what it runs and nothing else', async () => {
+  test('DM-142 the package contains only runtime files', async () => {
     const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
       cwd: checkout,
       env: await surroundings(oldest),
@@ -69,19 +69,19 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `${packed.unpackedSize} bytes`);
   });
 
-  test('CL-141 the packed file installs elsewhere and runs with each Node', async (t) => {
+  test('CL-141 the tarball installs and runs on each Node version', async (t) => {
     const elsewhere = await installed('from a file', join(folder, packed.filename));
     for (const major of NODES)
       await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(elsewhere, env)));
   });
 
-  test('CL-141 installed elsewhere from a git address it runs', async () => {
+  test('CL-141 the package installs from a git URL and runs', async () => {
     const git = async (...args: string[]): Promise<unknown> =>
       await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
     await git('init', '--quiet');
     await git('add', '--all');
     await git('commit', '--quiet', '--message=All');
-    // npm installs what the build needs into a clone, most of it from its cache by now.
+    // npm installs the build dependencies into a clone; most are cached by now.
     await teamOfOne(
       await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline'),
       await surroundings(oldest),
@@ -112,7 +112,7 @@ async function withNode(t: TestContext, major: number, work: (env: NodeJS.Proces
   await work(env);
 }
 
-/** A shell of somebody who has this Node and is in no npm script. */
+/** The environment of a plain shell with this Node version, outside any npm script. */
 async function surroundings(major: number): Promise<NodeJS.ProcessEnv> {
   const path = (process.env['PATH'] ?? '').split(delimiter).filter((one) => !one.includes('node_modules'));
   const env = Object.fromEntries(
@@ -123,7 +123,7 @@ async function surroundings(major: number): Promise<NodeJS.ProcessEnv> {
   return { ...env, PATH: [await provideNode(major), ...path].join(delimiter) };
 }
 
-/** Starts a team, looks at its window, puts a value and gets it back. */
+/** Creates a team, fetches its window, then writes a value and reads it back. */
 async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-one-'));
   const ringleaf = async (...args: string[]): Promise<string> =>
@@ -171,7 +171,7 @@ async function readyLine(npx: ChildProcess): Promise<{ readonly pid: number; rea
   return assert.fail('it ended before it was ready');
 }
 
-/** The page, and the first script that it names. */
+/** Asserts that the page and its first script are served. */
 async function windowIsServed(ui: string): Promise<void> {
   const page = await (await fetch(ui)).text();
   const script = /src="(\.\/assets\/[^"]+\.js)"/.exec(page)?.[1] ?? assert.fail(`no window: ${page.slice(0, 200)}`);

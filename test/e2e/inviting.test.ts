@@ -1,4 +1,4 @@
-/** Getting into a team and getting others in: link, code, picture, words, and taking it back. */
+/** Tests inviting and joining: links, codes, QR pictures, the six words, and withdrawing an invitation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -29,7 +29,7 @@ async function openTeam(): Promise<OpenWindow> {
 const wordsIn = async (page: Page, testid: string): Promise<readonly string[]> =>
   page.getByTestId(testid).first().locator('li').allInnerTexts();
 
-test('WN-20 WN-22 a teammate joins by a picture after comparing words', TIMEOUT, async () => {
+test('WN-20 WN-22 a teammate joins by QR picture after comparing the six words', TIMEOUT, async () => {
   const team = await openTeam();
   await team.page.keyboard.press('i');
   const code = team.page.getByTestId('qr-code');
@@ -72,7 +72,7 @@ test('WN-20 WN-22 a teammate joins by a picture after comparing words', TIMEOUT,
   await close(team);
 });
 
-test('WN-22 codes in broken lines or pictures work, others are explained', TIMEOUT, async () => {
+test('WN-22 wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, async () => {
   const { opened } = await stranger('cleo');
   const { page } = opened;
   const { invite } = (await founder().ask('POST', '/v1/invites', { body: '{"expiresInS":2}' })).json() as {
@@ -102,7 +102,7 @@ test('WN-22 codes in broken lines or pictures work, others are explained', TIMEO
   await close(opened);
 });
 
-test('WN-22 a followed link says what it is before use', TIMEOUT, async () => {
+test('WN-22 an invite link shows its details before joining', TIMEOUT, async () => {
   const { opened, member } = await stranger('dan');
   const { page } = opened;
   const { invite } = (await founder().ask('POST', '/v1/invites')).json() as { invite: string };
@@ -164,7 +164,7 @@ test('WN-23 the Team screen shows words and founder, and withdraws invitations',
   await close(team);
 });
 
-/** The first bytes of a PNG that claims to be of this size, and nothing behind them. */
+/** A PNG header that claims the given size, without image data. */
 function pngOfSize(width: number, height: number): Buffer {
   const head = Buffer.from('89504e470d0a1a0a0000000d494844520000000000000000080600000000000000', 'hex');
   head.writeUInt32BE(width, 16);
