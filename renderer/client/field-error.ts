@@ -7,7 +7,7 @@ import { CallError, messageOf } from './client.ts';
  */
 export function errorOfField(error: unknown, field: string): string | null {
   const prefix = `${field}: `;
-  const shown = typeof error === 'string' ? error : messageOf(error);
+  const shown = messageOf(error);
   const english = (error instanceof CallError ? error.body?.message : undefined) ?? shown;
   if (!english.startsWith(prefix)) return null;
   if (languageTag() !== 'en') return shown;

@@ -27,7 +27,7 @@
             <div>
               <dt>{words}</dt>
               <dd>
-                {#each ways as keys, index (index)}{#if index > 0}<span class={t('or')}>{t('or')}</span>{/if}<Kbd
+                {#each ways as keys, index (index)}{#if index > 0}<span class="or">{t('or')}</span>{/if}<Kbd
                     {keys}
                   />{/each}
               </dd>
@@ -80,8 +80,5 @@
     gap: var(--space-3);
     padding: 0.1875rem 0;
     font-size: var(--size-s);
-  }
-  .or {
-    margin-inline: var(--space-1);
   }
 </style>
