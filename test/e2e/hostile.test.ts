@@ -16,7 +16,7 @@ const AWAY = { timeout: PATIENCE_MS };
 const TEAM = '<img src=x onerror="window.__ran=1">\u202e';
 const MACHINES = ['<u>m1</u>', '<u>m2\u200b</u>', '<u>m3\u200b</u>'] as const;
 const NAMES = ['<svg/onload=window.__ran=1>', IMPOSTOR, `${TURNED} <b>`] as const;
-/** Names that pass validation. Two look alike, and the third imitates the "person on device" format. */
+/** Names that pass validation: markup, a lookalike of "Ada", and an imitation of the "person on device" format. */
 const PERSONS = ['<img src=x onerror=window.__ran=1>', IMPOSTOR, `<i>Ada</i> on \u200b${PAYLOADS[4]}`] as const;
 const BUCKET = `<b onclick=window.__ran=1>${TURNED}`;
 const FOLDER = '<i>folder\u200b';

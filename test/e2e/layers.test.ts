@@ -1,4 +1,4 @@
-/** The keyboard belongs to a dialog, a popover or the palette while one is open, then to the screen again. */
+/** An open dialog, popover or palette captures the keyboard, and returns it to the screen when it closes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -34,14 +34,14 @@ async function openAt(hash: string, ready: string): Promise<Page> {
 }
 
 interface Layer {
-  /** Opens it, with the focus where it should be again afterwards. */
+  /** Opens the layer. Focus must later return to the element that had it before this call. */
   readonly open: () => Promise<void>;
   readonly testid: string;
-  /** Keys that mean something to the screen below. */
+  /** Shortcuts of the underlying screen. */
   readonly keys: readonly string[];
 }
 
-/** Opens it, presses the screen's keys and those that work everywhere, and closes it by Esc. */
+/** Opens the layer, checks that screen and global shortcuts have no effect, then closes it with Esc. */
 async function assertOwnsKeyboard(page: Page, { open, testid, keys }: Layer): Promise<void> {
   const layer = page.getByTestId(testid);
   const before = await page.evaluateHandle(() => document.activeElement);
@@ -72,10 +72,10 @@ async function assertOwnsKeyboard(page: Page, { open, testid, keys }: Layer): Pr
 }
 
 const press = (page: Page, key: string) => () => page.keyboard.press(key);
-/** By pointer: the focus comes back to what was clicked. */
+/** Opens a layer by mouse; focus should return to the clicked element. */
 const click = (page: Page, testid: string) => async () => page.getByTestId(testid).first().click();
 
-test('WN-12 dialogs over the notes keep the keyboard and return focus', TIMEOUT, async () => {
+test('WN-12 dialogs over the notes capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes', 'key-row');
   await page.getByTestId('key-rows').focus();
   await page.keyboard.press('j');
@@ -100,7 +100,7 @@ test('WN-12 dialogs over the notes keep the keyboard and return focus', TIMEOUT,
   await page.context().close();
 });
 
-test('WN-12 bucket menus and dialogs keep the keyboard and return focus', TIMEOUT, async () => {
+test('WN-12 bucket menus and dialogs capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes', 'key-row');
   await page.getByTestId('key-rows').focus();
   await page.keyboard.press('j');
@@ -140,7 +140,7 @@ test('WN-12 bucket menus and dialogs keep the keyboard and return focus', TIMEOU
   await page.context().close();
 });
 
-test('WN-12 over the editor: history, copies', TIMEOUT, async () => {
+test('WN-12 history and copies capture the keyboard over the editor', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes/two', 'editor-text');
   const keys = ['n', 'd', '/', 'c', 'Delete', 'Control+e'];
   await page.getByTestId('open-history').focus();
@@ -152,7 +152,7 @@ test('WN-12 over the editor: history, copies', TIMEOUT, async () => {
   await page.context().close();
 });
 
-test('WN-12 over the trash, the inbox and a merge', TIMEOUT, async () => {
+test('WN-12 dialogs over the trash, conflicts and a merge capture the keyboard', TIMEOUT, async () => {
   const page = await openAt('#/trash/notes', 'trash-row');
   await page.getByTestId('trash-history').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'history', keys: ['d'] });
@@ -179,7 +179,7 @@ test('WN-12 over the trash, the inbox and a merge', TIMEOUT, async () => {
   await page.context().close();
 });
 
-test('WN-12 dialogs over other screens keep the keyboard and return focus', TIMEOUT, async () => {
+test('WN-12 dialogs over other screens capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/team', 'member');
   await page.getByTestId('leave-team').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'departure-dialog', keys: ['i'] });
@@ -199,7 +199,7 @@ test('WN-12 dialogs over other screens keep the keyboard and return focus', TIME
   await page.context().close();
 });
 
-test('WN-12 the palette takes every letter, and Esc closes the topmost', TIMEOUT, async () => {
+test('WN-12 the palette receives every letter, and Esc closes the top layer', TIMEOUT, async () => {
   const page = await openAt('#/ring', 'ring-drawing');
   await page.getByTestId('ring-table-toggle').focus();
   await page.keyboard.press('Control+k');

@@ -1,4 +1,4 @@
-/** Stands between a window and its member: holds answers back, refuses them, cuts the line. */
+/** Intercepts the WebSocket between a window and its member, to delay calls, fail them or cut the connection. */
 import type { Page, WebSocketRoute } from 'playwright-core';
 import type { ApiErrorBody, CallName, ClientFrame } from '../../main/contract/index.ts';
 
@@ -16,14 +16,14 @@ export class LinkGate {
   #waiting: (() => void)[] = [];
   #isCut = false;
 
-  /** Before the window is opened. */
+  /** Installs the gate. Call it before loading the page. */
   static async before(page: Page): Promise<LinkGate> {
     const gate = new LinkGate();
     await page.routeWebSocket(/\/v1\/socket/, (window) => gate.#connect(window));
     return gate;
   }
 
-  /** Calls of this name wait from here on. */
+  /** Delays calls of this name until `release`. */
   hold(call: CallName): void {
     this.#held.add(call);
   }
@@ -32,14 +32,14 @@ export class LinkGate {
     this.#refused.set(call, { why, isMeant });
   }
 
-  /** Everything passes again, and what was held goes on its way. */
+  /** Stops holding and refusing calls, and forwards the held ones. */
   release(): void {
     this.#held.clear();
     this.#refused.clear();
     for (const pass of this.#waiting.splice(0)) pass();
   }
 
-  /** Nobody is there, and nobody comes, until `mend`. */
+  /** Closes all connections and rejects new ones until `mend`. */
   async cut(): Promise<void> {
     this.#isCut = true;
     this.#waiting = [];

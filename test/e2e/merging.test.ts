@@ -1,4 +1,4 @@
-/** Merging, as a person does it: real members, a real Chromium, mostly the keyboard alone. */
+/** Tests merging conflicts in Chromium with real members, mostly by keyboard. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -17,7 +17,7 @@ const stage = setStage(3);
 
 const first = (): RunningMember => stage.member();
 
-/** The merge view of a fresh conflict. */
+/** Creates a conflict and opens its merge view. */
 async function openMerge(apart: Apart): Promise<OpenWindow> {
   await writeApart(stage.members, apart);
   const opened = await stage.open();
@@ -41,7 +41,7 @@ async function only(bucket: string, key: string): Promise<Record<string, unknown
   return JSON.parse(value ?? 'null') as Record<string, unknown>;
 }
 
-test('the keyboard alone merges two versions and undoes it', TIMEOUT, async () => {
+test('two versions can be merged and the merge undone by keyboard', TIMEOUT, async () => {
   const name = { bucket: 'two', key: 'lamp' };
   await writeApart(stage.members, {
     ...name,
@@ -80,7 +80,7 @@ test('the keyboard alone merges two versions and undoes it', TIMEOUT, async () =
   await close(opened);
 });
 
-test('MG-11 others see who merges a key until that is done', TIMEOUT, async () => {
+test('MG-11 teammates see who is merging a key until the merge is saved', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'both',
     key: 'rota',
@@ -100,13 +100,13 @@ test('MG-11 others see who merges a key until that is done', TIMEOUT, async () =
   await second.page.getByTestId('merge-others').waitFor({ state: 'detached' });
   await second.page.keyboard.press('1');
   await saved(second.page);
-  // What was decided stays on the screen.
+  // The choices already made stay visible.
   await second.page.getByTestId('merge-card').getByTestId('merge-result-cell').filter({ hasText: 'two' }).waitFor();
   await close(second);
   await close(opened);
 });
 
-test('five versions of twenty fields by keyboard alone', TIMEOUT, async () => {
+test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async () => {
   const fields = Array.from({ length: 20 }, (_, index) => `field ${index}`);
   const version = (number: number): string =>
     JSON.stringify(
@@ -184,7 +184,7 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   await close(opened);
 });
 
-test('a deletion has its column and never wins by itself', TIMEOUT, async () => {
+test('a deletion gets its own column and is never chosen automatically', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'gone',
     key: 'chair',
@@ -210,7 +210,7 @@ test('a deletion has its column and never wins by itself', TIMEOUT, async () => 
   await close(opened);
 });
 
-test('merging shows files and can keep all, under separate keys', TIMEOUT, async () => {
+test('conflicting files are previewed and can all be kept under separate keys', TIMEOUT, async () => {
   const pictures = [
     'iVBORw0KGgoAAAANSUhEUgAAAAoAAAAKCAIAAAACUFjqAAAAEklEQVR4nGP4z8CAB+GTG8HSALfKY52fTcuYAAAAAElFTkSuQmCC',
     'R0lGODlhAQABAIAAAP8AAAAAACH5BAAAAAAALAAAAAABAAEAAAICRAEAOw==',

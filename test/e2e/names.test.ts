@@ -1,4 +1,4 @@
-/** Authors in the window: asked for at the beginning, set while it runs, named on every screen. */
+/** Tests user names: entering one at setup, changing it later, and showing it on every screen. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -30,10 +30,10 @@ async function stranger(
   return { member, opened };
 }
 
-/** Capital letters count: the random words of a device, such as “nasty”, have none. */
+/** Match case-sensitively: a device's six random words are lowercase and may contain a name, as "nasty" does. */
 const memberRow = (page: Page, name: string) => page.getByTestId('member').filter({ hasText: new RegExp(name) });
 
-test('WN-41 beginning or joining asks for a name, which is optional', TIMEOUT, async () => {
+test('WN-41 creating or joining a team asks for an optional name', TIMEOUT, async () => {
   const { member: founder, opened } = await stranger('anna', 'Front desk laptop');
   const { page } = opened;
   await soon(async () => assert.equal(await page.getByLabel('Your name').inputValue(), ''));

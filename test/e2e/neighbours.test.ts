@@ -1,6 +1,6 @@
 /**
- * Two computers side by side, each with its member and its browser in a network namespace of its own: from
- * nothing to a note that both have, with the mouse and the keyboard alone.
+ * Tests the path from first start to a shared note on two computers, using only mouse and keyboard. Each computer is a
+ * network namespace with its own member and browser.
  */
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -37,7 +37,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-/** A fresh computer, with its window open. */
+/** Starts a member without a team in the given namespace and opens its window. */
 async function sitAt(seat: string, name: string): Promise<OpenWindow> {
   const prefix = lab.prefix(seat);
   const member = await startMemberIn(prefix, join(dir, seat), seat, [
@@ -68,7 +68,7 @@ test('WN-220 WN-221 two new computers share a note after seven clicks', TIMEOUT,
     clicks += 1;
   };
   let lookedMs = 0;
-  /** Pictures and axe are no part of what people do. */
+  /** Screenshots and axe checks are excluded from the measured time. */
   const look = async (page: Page, name: string): Promise<void> => {
     const fromMs = performance.now();
     await screenshotThemes(page, name);

@@ -1,4 +1,7 @@
-/** `npm start` on a system that refuses Electron its sandbox, told by a program that dies as Electron does there. */
+/**
+ * Tests `npm start` on a system where Electron's sandbox is unavailable, using a script that crashes as Electron does
+ * there.
+ */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +17,7 @@ echo "FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was foun
 kill -TRAP $$
 `;
 
-test('DM-144 a start without a window explains and offers the browser', TIMEOUT, async () => {
+test('DM-144 if Electron cannot start, the launcher explains and offers the browser', TIMEOUT, async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-no-window-'));
   writeFileSync(join(dir, 'electron'), ELECTRON, { mode: 0o755 });
   writeFileSync(join(dir, 'xdg-open'), '#!/bin/sh\nexit 3\n', { mode: 0o755 });
@@ -42,7 +45,7 @@ test('DM-144 a start without a window explains and offers the browser', TIMEOUT,
     );
     assert.match(said, /no browser could be opened; go to http/);
   } finally {
-    // It hands this on to the member, which a SIGKILL would leave behind.
+    // The launcher forwards SIGTERM to the member; SIGKILL would orphan the member.
     child.kill('SIGTERM');
     assert.deepEqual(await exited, [0, null]);
     rmSync(dir, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-/** A note as a page, in a real Chromium over real members. */
+/** Tests the note editor in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -33,7 +33,7 @@ async function paste(page: Page, data: Readonly<Record<string, string>>): Promis
   }, data);
 }
 
-test('NT-1 ticking and filling in a note change nothing else', TIMEOUT, async () => {
+test('NT-1 ticking a box or editing a cell leaves the rest of the note unchanged', TIMEOUT, async () => {
   await write('meeting.md', MEETING);
   await write('dot.png', Buffer.from(PIXEL, 'base64'), 'image/png');
   const opened = await stage.open('#/keys/notes/meeting.md');
@@ -59,7 +59,7 @@ test('NT-1 ticking and filling in a note change nothing else', TIMEOUT, async ()
   const filled = MEETING.replace('[ ]', '[x]').replace('    12 |', '    12 |\r\n| Cable |  3\\|4 |');
   await soon(async () => assert.match(await valueOf('meeting.md'), /\| Cable \| 3\\\|4 +\|\r\n\r\n!/));
   assert.equal((await valueOf('meeting.md')).replace(/\| Cable.*\|/, ''), filled.replace(/\| Cable.*\|/, ''));
-  // How many steps it takes hangs on how fast the letters came.
+  // The number of undo steps depends on typing speed.
   for (let step = 0; step < 12 && (await text.locator('.note-frame tr').count()) > 2; step += 1)
     await page.keyboard.press('Control+z');
   await becomes('meeting.md', MEETING.replace('[ ]', '[x]'));
@@ -88,7 +88,7 @@ test('NT-7 leaving a table writes nothing, typing beside it does', TIMEOUT, asyn
   await close(opened);
 });
 
-test('NT-9 what is pasted is formatted, or stays to the byte', TIMEOUT, async () => {
+test('NT-9 pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/notes/pasted.md');
   const { page } = opened;
   await page.getByTestId('editor-text').click();
@@ -112,7 +112,7 @@ test('NT-9 what is pasted is formatted, or stays to the byte', TIMEOUT, async ()
   await close(opened);
 });
 
-test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, async () => {
+test('WN-168 NT-13 typing works while the editor or a picture is still loading', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/notes');
   const { page } = opened;
   const typed = Promise.withResolvers<void>();
@@ -120,7 +120,7 @@ test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, 
     await typed.promise;
     await route.continue();
   });
-  // The code comes right after the list, so it has to be held up before that. With it the page is not loaded to its end.
+  // The editor chunk loads right after the list, so reload with it blocked. That also blocks the load event.
   await page.reload({ waitUntil: 'commit' });
   await page.getByTestId('new-key').first().click();
   await page.keyboard.type('Rounds');
@@ -152,7 +152,7 @@ test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, 
   await page.keyboard.press('Enter');
   await page.getByTestId('new-key-taken').waitFor();
   await page.locator('[data-testid=new-key-name]:focus').waitFor();
-  // In one turn, so that no slow machine makes a pause of it.
+  // Submit and type in one task, so that a slow machine cannot add a pause between them.
   await page.getByTestId('new-page').evaluate((form) => {
     (form as HTMLFormElement).requestSubmit();
     document.execCommand('insertText', false, 'boiler ');
@@ -162,7 +162,7 @@ test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, 
   await close(opened);
 });
 
-test('WN-162 WN-168 a new page moves to another folder with its words', TIMEOUT, async () => {
+test('WN-162 WN-168 a new page keeps its text when the folder changes', TIMEOUT, async () => {
   for (const key of ['Saw', 'File']) {
     const answer = await stage
       .member()
@@ -190,7 +190,7 @@ test('WN-162 WN-168 a new page moves to another folder with its words', TIMEOUT,
   await close(opened);
 });
 
-test('NT-11 a link is offered, opens, and follows a rename', TIMEOUT, async () => {
+test('NT-11 a link is suggested, opens its note, and follows a rename', TIMEOUT, async () => {
   await write('plan.md', '# Plan\n');
   const opened = await stage.open('#/keys/notes/links.md');
   const { page } = opened;

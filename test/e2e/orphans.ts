@@ -10,9 +10,9 @@ export interface ProcessInfo {
 }
 
 /**
- * Processes of one desktop, by its data dir, which is unique. Main has it in its environment; the
- * children have it in `--user-data-dir`, because Chromium writes their titles over their
- * environment. Linux only; a zombie has neither and does not count.
+ * Finds one app instance's processes by its unique data folder. The main process has the folder in its environment.
+ * Child processes are matched by `--user-data-dir`, because Chromium overwrites their environment with the process
+ * title. Zombies match neither and are ignored. Linux only.
  */
 export function processesMarked(mark: string): readonly ProcessInfo[] {
   const dataDir = mark.slice(mark.indexOf('=') + 1);
@@ -25,7 +25,10 @@ export function processesMarked(mark: string): readonly ProcessInfo[] {
     .map((pid) => ({ pid: Number(pid), command: textOf(`/proc/${pid}/cmdline`).replaceAll('\0', ' ') }));
 }
 
-/** Waits until none is left. @returns those that stayed. */
+/**
+ * Waits for the marked processes to exit.
+ * @returns those still running at the timeout.
+ */
 export async function orphansAfter(mark: string): Promise<readonly ProcessInfo[]> {
   for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
     if (processesMarked(mark).length === 0) return [];

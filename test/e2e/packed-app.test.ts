@@ -1,4 +1,4 @@
-/** The app that people get: packed by electron-builder, with its contents, its fuses, and its first run. */
+/** Tests the app as packaged by electron-builder: its contents, fuses and first run. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -21,11 +21,11 @@ import { screenshot, writeNote } from './story.ts';
 const run = promisify(execFile);
 const PACK_TIMEOUT_MS = 600_000;
 const WAIT_MS = PATIENCE_MS;
-/** A fuse is one ASCII digit within the program. */
+/** Each fuse is stored as one ASCII digit in the executable. */
 const DISABLE = 0x30;
 const ENABLE = 0x31;
 
-/** classic-level with what it needs to run, and SQLite; all else is inside of `dist/main`. */
+/** classic-level with its runtime dependencies, and SQLite. Everything else is bundled into `dist/main`. */
 const PACKAGES = [
   'abstract-level',
   'classic-level',
@@ -51,7 +51,7 @@ describe('the packed app', { concurrency: false }, () => {
   });
   after(() => rmSync(outDir, { recursive: true, force: true }));
 
-  test('holds what runs, for this platform, and nothing else', () => {
+  test('contains only the runtime files for this platform', () => {
     const files = listPackage(join(appDir, 'resources/app.asar'), { isPack: false });
     const outside = files.filter((file) => !file.startsWith('/node_modules'));
     const known =
@@ -108,7 +108,7 @@ describe('the packed app', { concurrency: false }, () => {
     }
   });
 
-  test('has its fuses blown, except one that tests need', async () => {
+  test('has hardened fuses, except the one that tests need', async () => {
     const wire = await getCurrentFuseWire(join(appDir, 'ringleaf'));
     const wanted = {
       [FuseV1Options.RunAsNode]: DISABLE,
@@ -128,7 +128,7 @@ describe('the packed app', { concurrency: false }, () => {
     );
   });
 
-  test('makes a team, copies an invite and ends without leftovers', async () => {
+  test('creates a team, copies an invite and quits without leftover processes', async () => {
     await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
       await refuseLink(desktop);
       await makeTeam(desktop);
@@ -138,7 +138,7 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
-  test('DM-16 the Debian package writes only to its own places', async () => {
+  test('DM-16 the Debian package installs only into its own paths', async () => {
     const deb = debIn(outDir);
     const field = async (name: string): Promise<string> =>
       (await run('dpkg-deb', ['--field', deb, name])).stdout.trim();
@@ -217,7 +217,7 @@ async function copyInvite({ app, page }: DesktopUnderTest): Promise<void> {
   assert.equal(await app.evaluate(({ clipboard }) => clipboard.readText()), link);
 }
 
-/** The index runs in a thread of the member, which the app starts from its archive. */
+/** Checks that the search index's worker thread starts from the asar archive. */
 async function findNote({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.getByTestId('nav-keys').click();
   await writeNote(page);
@@ -235,7 +235,7 @@ function debIn(folder: string): string {
   return join(folder, readdirSync(folder).find((name) => name.endsWith('.deb')) ?? 'no .deb');
 }
 
-/** A member without a window, a value put and got again, and the exit codes. */
+/** Starts a headless member, writes and reads a value, and checks the exit codes. */
 async function commandLineWorks(program: string): Promise<void> {
   const env: NodeJS.ProcessEnv = { ...process.env };
   for (const name of ['DISPLAY', 'WAYLAND_DISPLAY', 'ELECTRON_RUN_AS_NODE']) delete env[name];
@@ -270,7 +270,7 @@ async function commandLineWorks(program: string): Promise<void> {
   }
 }
 
-/** A link is asked about, and used by nobody but a person. */
+/** Checks that an invite link asks for confirmation, and declines it. */
 async function refuseLink({ page }: DesktopUnderTest): Promise<void> {
   await page.getByTestId('welcome').waitFor();
   await page.evaluate(() => (window.location.hash = '#/welcome?invite=abc_DEF-123'));
@@ -281,7 +281,7 @@ async function refuseLink({ page }: DesktopUnderTest): Promise<void> {
   await page.getByTestId('join-link-dialog').waitFor({ state: 'hidden' });
 }
 
-/** The desktop's switches are in the settings, and hold. */
+/** Checks that desktop preferences appear in Settings and are saved. */
 async function switchNames({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.keyboard.press('Escape');
   await page.getByTestId('invite-link').waitFor({ state: 'hidden' });

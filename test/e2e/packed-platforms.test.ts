@@ -1,4 +1,4 @@
-/** The contents of the app when it is packed for another system than this one. */
+/** Tests the contents of the app when it is packaged for each platform. */
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,13 +35,13 @@ after(() => rmSync(folder, { recursive: true }));
 
 for (const { platform, arch, program, binary } of TARGETS) {
   const name = `${platform.nodeName}-${Arch[arch]}`;
-  test(`DM-145 packed for ${name} it holds that platform’s database`, async () => {
+  test(`DM-145 the ${name} package contains that platform’s database binary`, async () => {
     const electronDist = join(folder, name, 'electron');
     mkdirSync(dirname(join(electronDist, program)), { recursive: true });
     writeFileSync(join(electronDist, program), 'no program');
     const output = join(folder, name, 'out');
     const config = { electronDist, electronVersion: '45.4.1', electronFuses: null, directories: { output } };
-    // The files are packed first. Then Windows and macOS want to change their program, which is none here.
+    // The archive is written first. Windows and macOS builds then fail to patch the executable, which is a dummy here.
     const failure = await runBuilder({
       projectDir: PROJECT_ROOT,
       targets: platform.createTarget(DIR_TARGET, arch),

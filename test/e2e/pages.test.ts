@@ -1,4 +1,4 @@
-/** New pages, what belongs to a note, and the way back to it, in a real Chromium. */
+/** Tests new pages, empty folders and a note's attachments in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../cluster/member-harness.ts';
@@ -6,7 +6,7 @@ import { TIMEOUT } from '../patience.ts';
 import { assertAccessible, close } from './browser.ts';
 import { setStage } from './stage.ts';
 
-/** Twice as high as a window. */
+/** Twice the height of the window. */
 const TALL =
   '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="1600"><rect width="300" height="1600" fill="teal"/></svg>';
 
@@ -20,7 +20,7 @@ async function write(path: string, body: string, type = 'text/markdown'): Promis
   assert.equal(answer.status, 200, answer.text);
 }
 
-test('WN-168 a typed title stays when a first folder comes', TIMEOUT, async () => {
+test('WN-168 a typed title is kept when the first folder appears', TIMEOUT, async () => {
   const opened = await stage.open('#/keys');
   const { page } = opened;
   await page.getByTestId('new-key').click();
@@ -33,7 +33,7 @@ test('WN-168 a typed title stays when a first folder comes', TIMEOUT, async () =
   await close(opened);
 });
 
-test('WN-167 an empty folder is there at once, and stays', TIMEOUT, async () => {
+test('WN-167 a new empty folder appears at once and survives a reload', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/stock');
   const { page } = opened;
   await page.getByTestId('new-bucket').click();
@@ -49,7 +49,7 @@ test('WN-167 an empty folder is there at once, and stays', TIMEOUT, async () => 
   await close(opened);
 });
 
-test('WN-228 WN-140 WN-227 pictures stay with notes, and words in sight', TIMEOUT, async () => {
+test('WN-228 WN-140 WN-227 pictures stay with their notes, and search matches stay in view', TIMEOUT, async () => {
   await write('notes/Boiler.svg', TALL, 'image/svg+xml');
   await write(
     'notes/Rounds',

@@ -1,4 +1,4 @@
-/** A phone in a real Chromium: 390 x 844, touch, no functions that need HTTPS. */
+/** Emulates a phone in Chromium: 390 × 844, touch input, and no secure-context APIs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
@@ -25,7 +25,7 @@ const PIXEL = Buffer.from(
 );
 const THUMB_PX = 40;
 
-/** Over plain HTTP from another computer a browser has none of these; from 127.0.0.1 it has. */
+/** Removes the APIs that a browser offers on 127.0.0.1 but not over plain HTTP from another computer. */
 function withoutHttps(): void {
   Object.defineProperty(window, 'isSecureContext', { value: false });
   for (const name of ['subtle', 'randomUUID']) Object.defineProperty(Crypto.prototype, name, { value: undefined });
@@ -43,7 +43,7 @@ async function phoneContext(): Promise<BrowserContext> {
   return context;
 }
 
-/** What a thumb cannot use: too small, beside the page, or a field into which the browser would zoom. */
+/** Describes the controls that are unusable by touch: too small, off screen, or inputs that make the browser zoom. */
 function unusable(page: Page): Promise<readonly string[]> {
   return page.evaluate((thumbPx) => {
     const width = document.documentElement.clientWidth;
@@ -55,7 +55,7 @@ function unusable(page: Page): Promise<readonly string[]> {
     for (const element of document.querySelectorAll<HTMLElement>(
       'a[href], button, select, textarea, input:not([type=file]), [role=option], [role=menuitem]',
     )) {
-      // A checkbox reaches as far as its ::before.
+      // A checkbox's hit area includes its ::before.
       const reach = Math.max(0, -2 * Number.parseFloat(getComputedStyle(element, '::before').top) || 0);
       const box = (element.closest('label') ?? element).getBoundingClientRect();
       if (
@@ -82,7 +82,7 @@ async function assertForThumbs(page: Page, screen: string, ready: Locator): Prom
   await screenshotThemes(page, `phone-${screen}`);
 }
 
-test('PH-3 PH-4 PH-8 a phone ticks a list, adds a photo, and is out at once', TIMEOUT, async () => {
+test('PH-3 PH-4 PH-8 a phone ticks a list, adds a photo, and loses access at once when removed', TIMEOUT, async () => {
   const [member, other] = [stage.member(), stage.member(1)];
   await writeToAll(member, LIST, { headers: JSON_TYPE, body: JSON.stringify(ITEMS) });
   const desk = await stage.open('#/team');

@@ -1,6 +1,6 @@
 /**
- * Packages with a binary come as one package a platform, of which npm installs the fitting one. A lock
- * file that lacks some installs here and fails elsewhere, so each platform is looked at from here.
+ * Native binaries ship as one npm package per platform. A lock file that lacks some of them installs here but fails
+ * elsewhere, so these tests check every platform.
  */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -14,7 +14,7 @@ import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 const PLATFORMS = ['linux-x64', 'linux-arm64', 'win32-x64', 'darwin-x64', 'darwin-arm64'] as const;
 type Platform = (typeof PLATFORMS)[number];
 
-/** Fewer variants than this are an extra of one system, such as `fsevents`, and not a binary for each. */
+/** With fewer variants, a dependency is an extra for one system, like `fsevents`, rather than a per-platform binary. */
 const VARIANTS_MIN = 3;
 const ASK_TIMEOUT_MS = 300_000;
 const UNREACHABLE =
@@ -38,7 +38,7 @@ const lockIn = (folder: string): Lock =>
   (JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as { packages: Lock }).packages;
 const lock = lockIn(PROJECT_ROOT);
 
-/** Node looks for a package like this: beside its user, then further out. */
+/** Resolves a package as Node does: from the dependent's folder upwards. */
 function locked(name: string, user: string): Locked | undefined {
   for (let folder = user; ; folder = dirname(folder)) {
     const found = lock[`${folder === '.' ? '' : `${folder}/`}node_modules/${name}`];
@@ -46,7 +46,7 @@ function locked(name: string, user: string): Locked | undefined {
   }
 }
 
-/** By the package that needs one of them. */
+/** The platform variants, keyed by the package that depends on them. */
 function families(): ReadonlyMap<string, readonly Variant[]> {
   const found = new Map<string, readonly Variant[]>();
   for (const [path, { optionalDependencies = {} }] of Object.entries(lock)) {
@@ -76,7 +76,7 @@ test('DM-140 the lock file has every binary for every platform', () => {
   assert.deepEqual(lacking, []);
 });
 
-test('DM-140 the database brings its binary for every platform', () => {
+test('DM-140 the database package includes a binary for every platform', () => {
   const prebuilds = join(PROJECT_ROOT, 'node_modules/classic-level/prebuilds');
   const files: Readonly<Record<Platform, string>> = {
     'linux-x64': 'linux-x64/classic-level.node',
@@ -96,7 +96,7 @@ test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_T
   const wanted = new Map(variants.map((one) => [`${one.name}@${one.version}`, one]));
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-platforms-'));
   try {
-    // Under names of their own, so that two versions of one package stand side by side.
+    // Use aliases, so that two versions of one package can coexist.
     const dependencies = Object.fromEntries(
       [...wanted.keys()].map((spec, index) => [`binary-${index}`, `npm:${spec}`]),
     );
@@ -119,7 +119,10 @@ test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_T
   }
 });
 
-/** One question for all, downloading none of them. @returns what npm said when it failed. */
+/**
+ * Resolves all dependencies in one npm run, without downloading them.
+ * @returns npm's error output, or `null` on success.
+ */
 async function resolveAll(folder: string): Promise<string | null> {
   const args = [
     'install',

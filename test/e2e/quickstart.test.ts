@@ -1,6 +1,5 @@
 /**
- * The README's way "from nothing to a shared note", followed word for word by somebody who knows
- * nothing else: what stands in it is done, in that order, and nothing besides.
+ * Follows the README's "From nothing to a shared note" literally, as a new user would: only the listed steps, in order.
  */
 import assert from 'node:assert/strict';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -18,7 +17,7 @@ const START = '`npm ci && npm start`';
 const NOTE = 'Written by somebody who had never seen Ringleaf.';
 
 const machines: Machine[] = [];
-// Hooks run in this order: the machines stop before their folders go.
+// Hooks run in registration order, so the machines stop before the stage removes their folders.
 after(async () => {
   await Promise.all(machines.map(({ stop }) => stop()));
 });
@@ -29,7 +28,7 @@ interface Machine {
   readonly stop: () => Promise<void>;
 }
 
-/** The numbered steps under the words that begin them. */
+/** The numbered steps that follow "From nothing to a shared note". */
 function stepsOfReadme(): readonly string[] {
   const readme = readFileSync(join(PROJECT_ROOT, 'README.md'), 'utf8');
   const block =
@@ -41,7 +40,7 @@ function stepsOfReadme(): readonly string[] {
     .map((step) => step.replaceAll(/\s+/g, ' ').trim());
 }
 
-/** Things to press stand between asterisks, keys and commands in backquotes, what shows in quotes. */
+/** Extracts a step's instructions: controls in asterisks, keys and commands in backticks, expected text in quotes. */
 function wordsOf(step: string): readonly string[] {
   return [
     ...step.matchAll(
@@ -50,7 +49,7 @@ function wordsOf(step: string): readonly string[] {
   ].map(([word]) => word);
 }
 
-/** `npm start` as on a machine of its own, without a display; everything is installed here already. */
+/** Runs `npm start` as a separate machine without a display. `npm ci` is skipped, since the checkout is installed. */
 async function startMachine(number: number): Promise<Machine> {
   const env: NodeJS.ProcessEnv = {
     ...process.env,
@@ -83,7 +82,7 @@ async function readyLine(child: ChildProcess): Promise<{ readonly pid: number; r
   return assert.fail('it ended before it was ready');
 }
 
-/** Follows one step, at the machine that the steps have come to. */
+/** Performs one instruction on the current machine. */
 async function follow(word: string, { page }: Machine, carried: { link: string }): Promise<void> {
   const text = word.slice(1, -1);
   if (word === 'name the team') await page.getByLabel('Name of the team').fill('Orchard');
@@ -103,7 +102,7 @@ async function nameKey(page: Page): Promise<void> {
   await page.getByLabel('Title', { exact: true }).fill('welcome.md');
 }
 
-/** Whatever is called so: a button, a link, or one of several ways. */
+/** Clicks the button, link or radio button with this name. */
 async function press(page: Page, name: string): Promise<void> {
   const named = (role: 'button' | 'link' | 'radio') =>
     page.getByRole(role, { name: role === 'radio' ? new RegExp(`^${name}`) : name, exact: true });

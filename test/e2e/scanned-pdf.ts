@@ -1,4 +1,4 @@
-/** PDFs as a scanner makes them: each page is one picture. */
+/** Builds PDFs as a scanner does, with one picture per page. */
 import { deflateSync } from 'node:zlib';
 
 const [WIDTH, HEIGHT] = [800, 640];
@@ -14,17 +14,17 @@ type AddObject = (object: PdfObject) => string;
 interface BilevelPicture {
   readonly width: number;
   readonly height: number;
-  /** The bytes are always deflated, so any other filter makes a damaged picture. */
+  /** The bytes are always deflated, so any other filter yields a corrupt picture. */
   readonly filter?: string;
   readonly mask?: BilevelPicture;
 }
 
-/** Half a megabyte a page. The left half of each is black; the right half is reproducible noise. */
+/** Half a megabyte per page. The left half of each page is black; the right half is deterministic noise. */
 export function scannedPdf(pages: number): Buffer {
   return pdfOf(pages, (page) => ({ dictionary: grayImage(WIDTH, HEIGHT, 8), stream: pictureOf(page) }));
 }
 
-/** One picture a page, black on the left and white on the right. */
+/** One picture per page, black on the left and white on the right. */
 export function bilevelPdf(pictures: readonly BilevelPicture[]): Buffer {
   const objectOf = ({ width, height, filter = 'FlateDecode', mask }: BilevelPicture, add: AddObject): PdfObject => {
     const row = Buffer.alloc(Math.ceil(width / 8)).fill(0xff, Math.floor(width / 16));

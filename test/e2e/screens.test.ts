@@ -1,4 +1,4 @@
-/** The screens beside the records, in a real Chromium over real members. */
+/** Tests the ring, settings and activity screens in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -21,7 +21,7 @@ async function write(of: RunningMember, path: string, body: string, query = ''):
   assert.ok(answer.status === 200 || answer.status === 202, answer.text);
 }
 
-/** Counts the calls that the window makes from here on, and the events that it is told, by name. It is loaded anew for it. */
+/** Reloads the page, then counts the calls it sends and the events it receives, by name. */
 async function countFrames(page: Page): Promise<(name: string) => number> {
   const names: (string | undefined)[] = [];
   page.on('websocket', (socket) => {
@@ -39,7 +39,7 @@ async function dialWords(page: Page): Promise<string> {
   return (await page.getByTestId('ring-dial').getAttribute('aria-valuetext')) ?? '';
 }
 
-test('the ring shows who keeps what, by keyboard and tables', TIMEOUT, async () => {
+test('the ring shows which device holds what, also by keyboard and as a table', TIMEOUT, async () => {
   await write(member(0), 'notes/on-the-ring', 'a', '?w=all');
   const opened = await stage.openByKey('r');
   const { page } = opened;
@@ -109,7 +109,7 @@ test('the ring shows who keeps what, by keyboard and tables', TIMEOUT, async () 
   await close(opened);
 });
 
-test('the ring follows its members, and stays without an engine', TIMEOUT, async () => {
+test('the ring tracks member changes and stays visible when its member stops', TIMEOUT, async () => {
   const gone = member(2);
   const opened = await stage.openByKey('r');
   const { page, complaints } = opened;
@@ -143,7 +143,7 @@ test('the ring follows its members, and stays without an engine', TIMEOUT, async
   await single.context.close();
 });
 
-test('settings change the theme and how the team keeps records', TIMEOUT, async () => {
+test('settings change the theme and the replication settings', TIMEOUT, async () => {
   await write(member(0), 'notes/a-record', 'a');
   const opened = await stage.openByKey('s');
   const { page } = opened;
@@ -247,7 +247,7 @@ test('WN-24 settings set and remove a passphrase for the device’s key', TIMEOU
   await close(opened);
 });
 
-test('settings without a bucket, and without the engine', TIMEOUT, async () => {
+test('settings work without a bucket and report a stopped member', TIMEOUT, async () => {
   const alone = await stage.start('no-bucket', ALONE);
   const { page, context } = await stage.openByKey('s', alone);
   await page.getByTestId('settings-no-desktop').filter({ hasText: 'in a browser' }).waitFor();
@@ -263,7 +263,7 @@ test('settings without a bucket, and without the engine', TIMEOUT, async () => {
   await context.close();
 });
 
-test('activity: what happened, as it happens, filtered and exported', TIMEOUT, async () => {
+test('activity updates live and can be filtered and exported', TIMEOUT, async () => {
   const opened = await stage.openByKey('a');
   const { page } = opened;
   const line = (words: string | RegExp) => page.getByTestId('activity-line').filter({ hasText: words });
@@ -314,7 +314,7 @@ test('activity: what happened, as it happens, filtered and exported', TIMEOUT, a
     .map((text) => (JSON.parse(text) as { kind: string }).kind);
   for (const kind of ['put', 'conflict', 'away', 'back', 'hints'])
     assert.ok(kinds.includes(kind), `${kind} in ${kinds.join()}`);
-  // Something may happen at any moment, such as a comparison with another member.
+  // Retry, because a new entry such as an anti-entropy exchange can appear between the two requests.
   await soon(async () => {
     const news = (await member(0).ask('GET', '/v1/activity?limit=1')).json();
     assert.equal(news.entries.length, 1);
@@ -325,7 +325,7 @@ test('activity: what happened, as it happens, filtered and exported', TIMEOUT, a
   await close(opened);
 });
 
-test('activity that is quiet, and without the engine', TIMEOUT, async () => {
+test('activity shows an empty state and reports a stopped member', TIMEOUT, async () => {
   const alone = await stage.start('quiet', ALONE);
   const { page, context } = await stage.openByKey('a', alone);
   await page.getByTestId('empty-state').filter({ hasText: 'Quiet so far' }).waitFor();

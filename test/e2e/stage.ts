@@ -1,6 +1,6 @@
 /**
- * What a file of browser tests stands on from its first test to its last: the built interface, one
- * Chromium, one team. Every member that was started here ends with it, also when a test fails.
+ * The shared fixture of a browser test file: the built UI, one Chromium and one team. Every member started through it
+ * is stopped at the end, even if a test fails.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideChromium } from '../provide/index.ts';
 import { goTo, openWindow, type OpenWindow } from './browser.ts';
 
-/** The names of the team, as people give them. */
+/** Realistic names for the team and its members. */
 export const TEAM_NAME = 'Orchard';
 export const PEOPLE = [
   { person: 'Anna Berg', device: 'Front desk' },
@@ -20,11 +20,11 @@ export const PEOPLE = [
   { person: 'Cleo Diaz', device: 'Office' },
 ] as const;
 
-/** A team of one, for what a team of others would disturb. */
+/** Arguments for a one-member team, for tests that other members would disturb. */
 export const ALONE = ['--create-team', 'Alone', '--partitions', '8'] as const;
 
 export class Stage {
-  /** The team. Who is started again stands in the place of who was stopped. */
+  /** The team's members. A restarted member replaces its stopped predecessor. */
   readonly members: RunningMember[] = [];
   readonly #started: RunningMember[] = [];
   #dir: string | undefined;
@@ -42,12 +42,12 @@ export class Stage {
     return this.members[index] ?? assert.fail(`there is no member ${index}`);
   }
 
-  /** A member beside the team, in a folder and on a machine of this name. */
+  /** Starts a member without adding it to `members`. `name` is its data folder and default machine name. */
   async start(name: string, args: readonly string[] = [], machine = name): Promise<RunningMember> {
     return this.#keep(await startMember(join(this.dir, name), machine, args));
   }
 
-  /** One of the team once more, after it was stopped. */
+  /** Restarts a stopped member of the team. */
   async startAgain(index: number, args: readonly string[] = []): Promise<RunningMember> {
     const again = this.#keep(
       await startMember(this.member(index).dataDir, `m${index + 1}`, [...named(index), ...args]),
@@ -56,7 +56,7 @@ export class Stage {
     return again;
   }
 
-  /** A window that has started, at an address such as `#/keys/notes`. */
+  /** Opens a window, waits for it to start, and navigates to a route such as `#/keys/notes`. */
   async open(hash = '', of = this.member()): Promise<OpenWindow> {
     const opened = await openWindow(this.browser, of);
     await opened.page.getByTestId('nav-keys').waitFor();
@@ -64,7 +64,7 @@ export class Stage {
     return opened;
   }
 
-  /** A window that has gone to a screen by its keys: `g` and a letter. */
+  /** Opens a window and navigates with the shortcut `g`, `letter`. */
   async openByKey(letter: string, of = this.member()): Promise<OpenWindow> {
     const opened = await this.open('', of);
     await opened.page.keyboard.press('g');
@@ -93,7 +93,7 @@ export class Stage {
   }
 }
 
-/** A member's author in the words of the team's windows. */
+/** The member's author label, as windows display it. */
 export function writer(index: number): string {
   const { person, device } = PEOPLE[index] ?? assert.fail(`nobody is at ${index}`);
   return `${person} on ${device}`;
@@ -105,8 +105,8 @@ function named(index: number): readonly string[] {
 }
 
 /**
- * Before the first test and after the last one of the file that calls it.
- * @param teamOf 0 where the file makes its own, in `prepare`.
+ * Registers hooks that set up the stage before the file's first test and clear it after the last.
+ * @param teamOf The team size, or 0 if the file starts its own members.
  */
 export function setStage(teamOf: number, prepare?: () => Promise<void>): Stage {
   const stage = new Stage();

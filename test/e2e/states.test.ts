@@ -1,4 +1,4 @@
-/** Every screen while it waits, when it is refused, without the engine, and with nothing to show. */
+/** Tests every screen's loading, error, disconnected and empty states. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
@@ -34,13 +34,13 @@ const stage = setStage(2, async () => {
 interface Screen {
   readonly name: string;
   readonly hash: string;
-  /** The call that its first answer hangs on. */
+  /** The call that loads the screen's initial content. */
   readonly call: CallName;
   readonly waiting: string;
   readonly failed: string;
-  /** Shown once it has been answered. */
+  /** The test id that appears once the call has returned. */
   readonly ready: string;
-  /** It is asked for every few seconds anyhow, so nobody has to press anything. */
+  /** The screen polls every few seconds, so it recovers without a click. */
   readonly asksByItself?: true;
 }
 
@@ -133,7 +133,7 @@ interface Gated {
   readonly gate: LinkGate;
 }
 
-/** A window at an address, behind a gate that was set up before it asked anything. */
+/** Opens a window at a route, with a gate configured before its first call. */
 async function openGated(
   hash: string,
   setUp: (gate: LinkGate) => void = () => undefined,
@@ -149,7 +149,7 @@ async function openGated(
 
 const stateOf = (page: Page, title: string) => page.getByTestId('empty-state').filter({ hasText: title });
 
-/** The window asks again by itself as well, and may be quicker than who presses. */
+/** Clicks the button if it still exists. The window's automatic retry may remove it first. */
 async function press(button: Locator): Promise<void> {
   await button
     .evaluate((element: HTMLElement) => element.click(), undefined, { timeout: 5_000 })
@@ -157,7 +157,7 @@ async function press(button: Locator): Promise<void> {
 }
 
 for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS) {
-  test(`WN-13 WN-14 ${name}: awaited, and kept in sight when the engine goes`, TIMEOUT, async () => {
+  test(`WN-13 WN-14 ${name} shows a loading state and stays visible when disconnected`, TIMEOUT, async () => {
     const { page, gate } = await openGated(hash, (held) => held.hold(call));
     await page.getByTestId('waiting').filter({ hasText: waiting }).first().waitFor();
     await screenshotThemes(page, `state-${name}-loading`);
@@ -182,7 +182,7 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
     await page.context().close();
   });
 
-  test(`WN-13 the ${name} screen explains a refusal and a missing engine`, TIMEOUT, async () => {
+  test(`WN-13 the ${name} screen explains a failed call and a stopped member`, TIMEOUT, async () => {
     const { page, gate } = await openGated(hash, (refusing) => refusing.refuse(call, REFUSAL));
     await stateOf(page, failed).filter({ hasText: REFUSAL.message }).waitFor();
     await screenshotThemes(page, `state-${name}-error`);
@@ -200,7 +200,7 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
   });
 }
 
-test('WN-13 the start: awaited, refused, without the engine', TIMEOUT, async () => {
+test('WN-13 startup shows loading, error and disconnected states', TIMEOUT, async () => {
   const { page, gate } = await openGated('', (held) => held.hold('status'));
   await page.getByRole('status', { name: 'Starting Ringleaf' }).waitFor();
   await screenshotThemes(page, 'state-start-loading');
@@ -220,7 +220,7 @@ test('WN-13 the start: awaited, refused, without the engine', TIMEOUT, async () 
   await page.context().close();
 });
 
-test('WN-13 the welcome: busy with numbers, refused, without the engine', TIMEOUT, async () => {
+test('WN-13 the welcome screen shows progress, error and disconnected states', TIMEOUT, async () => {
   const alone = await stage.start('welcome');
   const { page, gate } = await openGated('', (held) => held.hold('createTeam'), alone);
   await page.getByTestId('team-name').fill('Workshop');
@@ -252,7 +252,7 @@ test('WN-13 the welcome: busy with numbers, refused, without the engine', TIMEOU
   await page.context().close();
 });
 
-test('WN-13 a broken listing keeps what it had and can continue', TIMEOUT, async () => {
+test('WN-13 a listing that fails keeps its loaded rows and can resume', TIMEOUT, async () => {
   const alone = await stage.start('many', ALONE);
   for (let from = 0; from < 260; from += 20) {
     await Promise.all(
@@ -288,7 +288,7 @@ const EMPTY: readonly (readonly [string, string])[] = [
   ['#/activity', 'Quiet so far'],
 ];
 
-test('WN-13 every empty screen says what will be there', TIMEOUT, async () => {
+test('WN-13 every empty screen explains what it will show', TIMEOUT, async () => {
   const alone = await stage.start('empty', ALONE);
   const { page } = await openGated('', undefined, alone);
   await page.getByTestId('nav-keys').waitFor();

@@ -1,6 +1,6 @@
 /**
- * The main job, as a person does it in the window: write a record, find that somebody else changed
- * it at the same time, merge, see that all is safe. Played in Chromium and in Electron alike.
+ * The main workflow, shared by the Chromium and Electron tests: write a record, discover a concurrent edit, merge it,
+ * and check that everything is replicated.
  */
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { answered, writeToAll, type Asked } from '../cluster/team-steps.ts';
 import { soon, until } from '../cluster/member-harness.ts';
 import { settled } from './browser.ts';
 
-/** `RINGLEAF_SCREENS=.cache/screens` keeps the pictures. */
+/** Set `RINGLEAF_SCREENS=.cache/screens` to save screenshots. */
 const SCREENS = process.env['RINGLEAF_SCREENS'];
 
 const STOCK = '/v1/buckets/inventory/keys/microscope-3';
@@ -31,7 +31,7 @@ export async function screenshot(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(SCREENS, `${name}.png`) });
 }
 
-/** Both themes of what is shown now. */
+/** Takes a screenshot in the light and the dark theme. */
 export async function screenshotThemes(page: Page, name: string): Promise<void> {
   if (SCREENS === undefined) return;
   for (const theme of ['light', 'dark'] as const) {
@@ -41,7 +41,7 @@ export async function screenshotThemes(page: Page, name: string): Promise<void> 
   await page.emulateMedia({ colorScheme: null });
 }
 
-/** A record and a note, each changed by two members who had seen the same version. */
+/** Creates conflicts in a record and a note: two members edit the same version of each. */
 export async function makeConflicts(ours: Asked, theirs: Asked): Promise<void> {
   const record = { name: 'Microscope 3', room: 'B12', lenses: 4, serviced: '2026-03-02', owner: 'Ada' };
   await changedTwice(ours, theirs, STOCK, JSON_TYPE, [
@@ -65,7 +65,7 @@ async function changedTwice(
   await writeToAll(theirs, path, { headers: seen, body: there });
 }
 
-/** Types a new note in the editor and sees it reach every copy. */
+/** Types a new note and waits until it is replicated. */
 export async function writeNote(page: Page): Promise<void> {
   await page.getByTestId('new-key').first().click();
   await page.getByTestId('new-key-bucket').fill('notes');
@@ -77,7 +77,7 @@ export async function writeNote(page: Page): Promise<void> {
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
 }
 
-/** The field matrix: safe fields are taken by themselves, one is chosen by key. */
+/** Merges the record: non-conflicting fields merge automatically, and one field is chosen by keyboard. */
 export async function mergeRecord(page: Page): Promise<void> {
   await openConflict(page, 'microscope-3');
   const open = page.locator('[data-testid=merge-row][data-label=lenses]');
@@ -91,7 +91,7 @@ export async function mergeRecord(page: Page): Promise<void> {
   await save(page);
 }
 
-/** The text merge: both changed lines come together, the clash is decided. */
+/** Merges the note: separate line changes are combined, and the conflicting one is chosen by mouse. */
 export async function mergeNote(page: Page): Promise<void> {
   await openConflict(page, 'opening.md');
   await page.getByTestId('merge-view').waitFor();
@@ -121,7 +121,7 @@ async function save(page: Page): Promise<void> {
   await page.getByTestId('merge-saved').waitFor();
 }
 
-/** One value everywhere, and it has what both had written. */
+/** Asserts that every member has a single value containing both sides' edits. */
 export async function assertMerged(members: readonly Asked[]): Promise<void> {
   for (const member of members) {
     await until('the merge has arrived', async () => (await member.ask('GET', STOCK)).status === 200);

@@ -1,4 +1,4 @@
-/** A folder of records as a table, in a real Chromium over real members. */
+/** Tests the table view of a folder in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -61,7 +61,7 @@ test('TB-14 names leave room for other columns in a narrow window', TIMEOUT, asy
   await close(opened);
 });
 
-test('TB-13 a column shows one place until its filter is taken away', TIMEOUT, async () => {
+test('TB-13 a column filter limits the rows until it is removed', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.locator('[data-testid=column-filter][data-column=Place]').click();
@@ -71,7 +71,7 @@ test('TB-13 a column shows one place until its filter is taken away', TIMEOUT, a
   await screenshotThemes(page, 'table-filter');
   await page.keyboard.press('Escape');
   await page.locator('[data-testid=column-filter][data-column=Count]').click();
-  // Half of what is typed may leave no record, and the field stays.
+  // The filter field must stay open even when a partly typed value matches no records.
   await page.getByTestId('filter-from').pressSequentially('52');
   await page.getByTestId('table-count').getByText('4 of 60').waitFor();
   await page.getByTestId('filter-from').fill('61');
@@ -94,12 +94,12 @@ test('TB-13 a column shows one place until its filter is taken away', TIMEOUT, a
   await close(opened);
 });
 
-test('WN-137 a table prints every row that its filter leaves', TIMEOUT, async () => {
+test('WN-137 a table prints every row that matches its filter', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('table-filter').fill('kuche');
   await page.getByTestId('table-count').getByText('30 of 60').waitFor();
-  // The dialog of the system would wait for a person.
+  // Stub the system print dialog, which would block the test.
   await page.evaluate(() => (window.print = () => void window.dispatchEvent(new Event('beforeprint'))));
   await page.keyboard.press('Control+p');
   const sheet = page.locator('[data-print-sheet]');
@@ -110,7 +110,7 @@ test('WN-137 a table prints every row that its filter leaves', TIMEOUT, async ()
   await close(opened);
 });
 
-test('TB-1 list or table is remembered on the device', TIMEOUT, async () => {
+test('TB-1 the choice of list or table view is remembered on the device', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('show-list').click();
@@ -139,7 +139,7 @@ test('TB-1 list or table is remembered on the device', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('TB-5 others’ changes appear in their row, and conflicts open merging', TIMEOUT, async () => {
+test('TB-5 remote changes appear in their row, and a conflict opens the merge view', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const row = page.locator('[data-testid=record][data-key="Lamp 3"]');
@@ -255,7 +255,7 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await page.getByText('2 records, ').waitFor();
   await page.getByTestId('undo-import').click();
   await page.getByTestId('back-done').getByText('2 records as before').waitFor();
-  // A file that is dropped now neither closes the dialog nor comes in.
+  // Dropping a file while the dialog is open neither closes the dialog nor imports the file.
   await page.evaluate(() => {
     const data = new DataTransfer();
     data.items.add(new File(['Tool;Weight\nHammer;1,5\n'], 'Tools.csv', { type: 'text/csv' }));
@@ -269,7 +269,7 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await close(opened);
 });
 
-test('TB-9 a second pasted table spares the records of the first', TIMEOUT, async () => {
+test('TB-9 pasting a second table does not overwrite the first one’s records', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -329,7 +329,7 @@ test('SH-15 the preview says which names a spreadsheet has changed', TIMEOUT, as
   await close(opened);
 });
 
-test('TB-15 what is typed fills the cells that one has dragged over', TIMEOUT, async () => {
+test('TB-15 typing fills all cells selected by dragging', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const cell = (key: string) => page.locator(`[data-testid=record][data-key="${key}"] [data-column="1"]`);
@@ -354,7 +354,7 @@ test('TB-15 what is typed fills the cells that one has dragged over', TIMEOUT, a
   await close(opened);
 });
 
-test('TB-16 chosen records are deleted, brought back and followed by a new one', TIMEOUT, async () => {
+test('TB-16 selected records can be deleted and restored, and a new one added', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const name = (key: string) => page.locator(`[data-testid=record][data-key="${key}"] [data-column="0"]`);
@@ -414,7 +414,7 @@ test('TB-12 a field of several records is changed and restored together', TIMEOU
   await close(opened);
 });
 
-test('TB-11 a picture that is pasted goes into the folder, and the cells stay', TIMEOUT, async () => {
+test('TB-11 a pasted picture is added to the folder and leaves the cells unchanged', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const cell = page.locator('[data-testid=record][data-key="Lamp 20"] [data-column="1"]');

@@ -1,4 +1,4 @@
-/** Records out into a file and in from one, in a real Chromium over real members. */
+/** Tests export and import in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -56,7 +56,7 @@ const figures = async (page: Page): Promise<Readonly<Record<string, number>>> =>
 const focused = (page: Page): Promise<string | null> =>
   page.evaluate(() => document.activeElement?.getAttribute('data-testid') ?? null);
 
-/** Chooses the file as the system's dialog would hand it on. */
+/** Activates the button and picks `path` in the file chooser. */
 async function choose(page: Page, button: string, path: string): Promise<void> {
   const dialog = page.waitForEvent('filechooser');
   await page.getByTestId(button).press('Enter');
@@ -69,7 +69,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await out.page.getByTestId('bucket-menu').press('Enter');
   await out.page.getByTestId('bucket-menu-items').waitFor();
   await assertAccessible(out.page, 'menu of a bucket');
-  // Behind "Add files…".
+  // Export is the item after "Add files…".
   await out.page.keyboard.press('ArrowDown');
   await out.page.keyboard.press('Enter');
   await out.page.getByTestId('export-dialog').waitFor(STEP);
@@ -143,7 +143,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await page.keyboard.press('Enter');
   await page.locator('[data-testid=import-report][data-dry=false]').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0, failures: 2 }));
-  // Written rows appear below, one by one; a row that goes while it is looked at has no name.
+  // Wait for all imported rows to appear: axe reports a row that is replaced during its check as unnamed.
   await page.getByTestId('copies-mark').nth(NOTES.length).waitFor(STEP);
   await assertAccessible(page, 'imported');
   await page.keyboard.press('Enter');
@@ -160,7 +160,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await close(into);
 });
 
-test('WN-32 a wrong, empty or incomparable file is refused in words', TIMEOUT, async () => {
+test('WN-32 an invalid, empty or incomparable file is refused with an explanation', TIMEOUT, async () => {
   const picture = join(stage.dir, 'picture.jsonl');
   await writeFile(
     picture,
@@ -180,13 +180,15 @@ test('WN-32 a wrong, empty or incomparable file is refused in words', TIMEOUT, a
   await close(opened);
 });
 
-/** One key over and over: a context is of its key, and to compare it costs a read each time. */
+/**
+ * Repeats one exported line, since a context is valid only for its own key. Each line still costs a read to compare.
+ */
 async function longFile(path: string, count: number): Promise<void> {
   const [line = ''] = (await member(0).ask('GET', '/v1/export?bucket=notes')).text.split('\n');
   await writeFile(path, `${line}\n`.repeat(count));
 }
 
-test('WN-31 WN-32 a stopped import continues, and reports a lost engine', TIMEOUT, async () => {
+test('WN-31 WN-32 a stopped import can resume, and reports a stopped member', TIMEOUT, async () => {
   const file = join(stage.dir, 'long.jsonl');
   await longFile(file, 60_000);
   const { page, context } = await open(member(1), '#/keys/notes');
@@ -213,7 +215,7 @@ test('WN-31 WN-32 a stopped import continues, and reports a lost engine', TIMEOU
   await context.close();
 });
 
-test('BK-16 TS-125 TS-126 a device alone imports, exports and brings back', TIMEOUT, async () => {
+test('BK-16 TS-125 TS-126 an isolated device can import, export and restore', TIMEOUT, async () => {
   const file = join(stage.dir, 'backup.jsonl');
   await writeFile(
     file,

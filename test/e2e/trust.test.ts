@@ -1,4 +1,4 @@
-/** Trust in sight: history, trash, copies, and whether this device may be closed. Real Chromium, real members. */
+/** Tests history, trash, copies and the safe-to-close status in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -17,13 +17,13 @@ const stage = setStage(3);
 const member = (index: number): RunningMember => stage.member(index);
 const open = (hash: string, of = member(0)): Promise<OpenWindow> => stage.open(hash, of);
 
-/** One version after the other, by members of these numbers in turn. */
+/** Writes the versions in sequence, cycling through the member indexes in `by`. */
 async function writeInTurn(path: string, contentType: string, versions: readonly Version[], by = [0]): Promise<void> {
   const [bucket = '', ...key] = path.split('/');
   await writeVersions(by.map(member), { bucket, key: key.join('/'), contentType, versions });
 }
 
-/** Writes or deletes what is there now. */
+/** Replaces the current value, or deletes it if `version` is `null`. */
 async function replace(path: string, version: string | null): Promise<void> {
   const [bucket = '', key = ''] = path.split('/');
   const read = await answered(() => member(0).ask('GET', pathOf(bucket, key)));
@@ -33,7 +33,7 @@ async function replace(path: string, version: string | null): Promise<void> {
     : writeToAll(member(0), pathOf(bucket, key), { headers, body: version }));
 }
 
-/** The selected versions by their authors, and which one is selected. */
+/** The entries of the history list. */
 const versions = (page: Page) => page.getByTestId('history-version');
 const comparison = (page: Page, kind: string) => page.locator(`[data-testid=history-comparison][data-kind=${kind}]`);
 
@@ -117,7 +117,7 @@ test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes 
   await close(opened);
 });
 
-test('TS-121 a folder goes back in time and returns by undo', TIMEOUT, async () => {
+test('TS-121 a folder can be restored to an earlier time, and the restore undone', TIMEOUT, async () => {
   await writeInTurn('shelf/changed', 'text/plain', ['then']);
   await writeInTurn('shelf/deleted', 'text/plain', ['then']);
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
@@ -321,7 +321,7 @@ test('TS-7 TS-11 TS-12 badge and list show where the copies are', TIMEOUT, async
   await close(opened);
 });
 
-test('TS-4 TS-5 TS-7 the window says what waits and who could not answer', TIMEOUT, async () => {
+test('TS-4 TS-5 TS-7 the window shows pending changes and unreachable devices', TIMEOUT, async () => {
   await writeInTurn('notes/away', 'text/plain', ['a', 'b']);
   const opened = await open('#/keys/notes/away');
   const { page } = opened;
@@ -368,7 +368,7 @@ test('TS-4 TS-5 TS-7 the window says what waits and who could not answer', TIMEO
   await close(opened);
 });
 
-test('TS-4 TS-10 a device alone closes safely and shows 200+ conflicts', TIMEOUT, async () => {
+test('TS-4 TS-10 a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, async () => {
   const alone = await stage.start('alone', ALONE);
   for (const body of ['a', 'b'])
     await alone.ask('PUT', '/v1/buckets/notes/keys/k', { headers: { 'content-type': 'text/plain' }, body });

@@ -1,4 +1,4 @@
-/** `npm run test:office`: exported tables in a real LibreOffice, and the files that it saves of them. */
+/** `npm run test:office`: opens exported tables in a real LibreOffice and checks the files it saves from them. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -12,7 +12,7 @@ import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideLibreOffice } from '../provide/libreoffice.ts';
 import { changesBy, officeBucket } from '../unit/main/sheets/office-records.ts';
 
-/** Commas, quotation marks, UTF-8, from the first line; English, and the boxes as they are when its dialogue opens. */
+/** LibreOffice CSV filter options: comma, double quote, UTF-8, start at line 1, English, and the dialog's defaults. */
 const CSV = '44,34,76,1,,1033,false,false';
 
 let dir = '';
@@ -41,7 +41,7 @@ async function savedAs(format: 'csv' | 'xlsx', name: string): Promise<Buffer> {
   return readFile(join(out, name.replace(/\.\w+$/, `.${format}`)));
 }
 
-test('SH-7 LibreOffice shows every text, number and date as it is', TIMEOUT, async () => {
+test('SH-7 LibreOffice shows every text, number and date unchanged', TIMEOUT, async () => {
   const text = String(await savedAs('csv', 'workbook.xlsx'));
   const cells = text.split(/[,\r\n]/);
   for (const cell of ['=1+1', '007', '+49 30 123', '1.10', '12345678901234567890', '12/03', '-5', '@home'])
@@ -51,7 +51,7 @@ test('SH-7 LibreOffice shows every text, number and date as it is', TIMEOUT, asy
 
 for (const name of ['text.csv', 'workbook.xlsx']) {
   for (const format of ['csv', 'xlsx'] as const) {
-    test(`SH-8 ${name} saved by LibreOffice as ${format} writes nothing`, TIMEOUT, async () => {
+    test(`SH-8 reimporting ${name} after LibreOffice saves it as ${format} changes nothing`, TIMEOUT, async () => {
       const file = await savedAs(format, name);
       const { RINGLEAF_OFFICE_FILES: kept } = process.env;
       if (kept !== undefined) await writeFile(join(kept, `libreoffice-${name.replace(/\W/g, '-')}.${format}`), file);
