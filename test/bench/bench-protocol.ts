@@ -1,4 +1,4 @@
-/** How `bench.ts` talks to the three processes of a system under test, over Node's IPC. */
+/** The IPC protocol between `bench.ts` and the three processes of a system under test. */
 import { cpuMicros } from './load.ts';
 import type { FloodResult, LoadResult } from './load.ts';
 
@@ -10,7 +10,7 @@ export interface BenchRequest {
   readonly valueBytes: number;
 }
 
-/** Requests at a fixed rate, whether or not they are answered. */
+/** Sends requests at a fixed rate without waiting for replies. */
 export interface FloodRequest {
   readonly perSecond: number;
   readonly seconds: number;
@@ -30,16 +30,16 @@ export type BenchCall =
   | { readonly kind: 'stop' };
 
 export interface BenchMember {
-  /** How the others reach this process. */
+  /** The address at which the other processes connect to this one. */
   readonly port: string;
   readonly connect: (addresses: readonly string[]) => Promise<void>;
   readonly run: (request: BenchRequest) => Promise<BenchResult>;
-  /** The floor has no admission control to measure. */
+  /** Absent in the baseline, which has no admission control to measure. */
   readonly flood?: (request: FloodRequest) => Promise<FloodResult>;
   readonly stop: () => Promise<void>;
 }
 
-/** Serves calls from the parent until it says stop. */
+/** Serves calls from the parent process until it sends `stop`. */
 export function serveBench(member: BenchMember): void {
   const answer = async (call: BenchCall): Promise<unknown> => {
     switch (call.kind) {

@@ -1,8 +1,7 @@
 /**
- * `npm run bench`: the floor and the product in one run, three processes each on loopback, quorum
- * 2 of 3, fsynced; the product encrypted as well. The two take turns, and each line is the round
- * whose ratio is the median: a machine that is slow for some seconds spoils one round, not the
- * figure. Read the ratios: the machines are noisy.
+ * `npm run bench`: compares the product with a minimal baseline, the "floor". Each runs as three processes on loopback
+ * with a fsynced 2-of-3 quorum; only the product encrypts. The two alternate, and each line shows the round with the
+ * median ratio, so a brief slowdown spoils only one round. Compare ratios, since absolute figures are noisy.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

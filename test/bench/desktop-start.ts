@@ -1,6 +1,6 @@
 /**
- * `npm run bench:start`: the desktop from its start to the first screen that can be used, beside the
- * same Electron with an empty page. Seconds depend on what else runs; processor time hardly does.
+ * `npm run bench:start`: time from launch to the first usable screen, compared with the same Electron showing an empty
+ * page. Wall time depends on other load; CPU time hardly does.
  */
 import { spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -19,7 +19,7 @@ const NOTES = 200;
 const TICKS_PER_S = 100;
 const PATIENCE_MS = 60_000;
 
-/** Tells when the page shows what is awaited, and then ends the app. */
+/** Injected code that logs startup milestones and quits once the awaited element appears. */
 const WATCHER = `
 import { app } from 'electron';
 const say = (what) => console.log('@' + JSON.stringify({ what, at: Date.now() }));
@@ -64,7 +64,7 @@ try {
     ['Ringleaf', desktop, '[data-testid=key-row]'],
   ] as const) {
     const starts: Start[] = [];
-    // The first one fills caches, as the first one after an installation does.
+    // The first start fills caches, as it does after an installation, so it is reported separately.
     for (let run = 0; run <= STARTS; run += 1) starts.push(await start(app, dataDir, awaited));
     tell(`${name}, first start`, starts.slice(0, 1));
     tell(name, starts.slice(1));
@@ -131,7 +131,7 @@ async function start(app: string, dataDir: string, awaited: string): Promise<Sta
   return { steps, cpu };
 }
 
-/** Processor time so far, in ms, by the kind of process. */
+/** CPU time so far in ms, by process type. */
 async function processorTimes(main: number, dataDir: string): Promise<ReadonlyMap<string, number>> {
   const times = new Map<string, number>();
   for (const { pid, command } of processesMarked(`RINGLEAF_DATA_DIR=${dataDir}`)) {

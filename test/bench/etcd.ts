@@ -1,6 +1,6 @@
 /**
- * Three members of etcd on loopback, encrypted between each other and fsynced, and their client: gRPC
- * over HTTP/2 as etcd speaks it (api/etcdserverpb/rpc.proto), with the two messages that are needed.
+ * A three-member etcd cluster on loopback, with peer TLS and fsync. Includes a minimal gRPC client for the two calls
+ * that the benchmark needs (api/etcdserverpb/rpc.proto).
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { freePort, until } from '../cluster/member-harness.ts';
 import type { PeerSystem } from './peer-system.ts';
 
 const MEMBERS = 3;
-/** Fields of `PutRequest` and `RangeRequest`, as tag bytes: number and wire type 2 (length-delimited). */
+/** Protobuf tags of the `PutRequest` and `RangeRequest` fields: field number and wire type 2 (length-delimited). */
 const KEY = 0x0a;
 const VALUE = 0x12;
 const GRPC_PREFIX_BYTES = 5;
@@ -82,7 +82,7 @@ async function startedOrMissing(child: ChildProcess): Promise<void> {
   }
 }
 
-/** A member listens to clients once the three have found each other. */
+/** Retries until connected: etcd accepts clients only once the cluster has formed. */
 async function connected(url: string): Promise<ClientHttp2Session> {
   let found: ClientHttp2Session | undefined;
   await until(`etcd listens at ${url}`, async () => {
@@ -108,7 +108,11 @@ function missing(): never {
   throw new Error('etcd has no members');
 }
 
-/** One unary call. @returns How many bytes the answer has. @throws when its status is not 0. */
+/**
+ * Makes one unary call.
+ * @returns the response size in bytes.
+ * @throws if the gRPC status is not 0.
+ */
 function call(session: ClientHttp2Session, method: 'Put' | 'Range', body: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
     const stream = session.request({

@@ -1,11 +1,11 @@
 /**
- * Prints figures that people feel: `node test/bench/figures.ts [start|search|idle|siblings]`
- *   - how long a member with 100,000 keys takes from start to ready (target: under 2 s);
- *   - how long a page of a search by prefix takes in them over HTTP, alone and in a team of three
- *     (target: under 100 ms);
- *   - what an idle member of a team of five takes of a core (target: under 2 %);
- *   - what 1,000 writes of one key that nobody merges cost each member's disk, alone and in a team of three.
- * Loopback only. Run it with little else running.
+ * `node test/bench/figures.ts [start|search|idle|siblings]` measures:
+ * - startup time of a member with 100,000 keys (target: under 2 s);
+ * - latency of one page of a prefix search over HTTP, alone and in a team of three (target: under 100 ms);
+ * - CPU usage of an idle member in a team of five (target: under 2 % of a core);
+ * - disk writes per member for 1,000 unmerged writes to one key, alone and in a team of three.
+ *
+ * Uses loopback only. Run it on an otherwise idle machine.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,7 +51,7 @@ async function startToReady(): Promise<void> {
     await founder.stop();
     await fill(join(dir, 'store'), memberId);
     for (let run = 1; run <= STARTS; run += 1) {
-      // The last run follows a kill: an unclean end must not cost a scan.
+      // The last run follows a kill, to check that an unclean shutdown does not trigger a scan.
       const beganMs = performance.now();
       const member = await startMember(dir, 'm1');
       const readyMs = Math.round(performance.now() - beganMs);
@@ -74,7 +74,7 @@ async function prefixSearch(): Promise<void> {
       const [founder] = members;
       if (founder === undefined) return;
       await Promise.all(members.map((member) => member.stop()));
-      // The same writes on each disk, as if each member had got them all.
+      // Fill each store with the same writes, as if they had been replicated.
       for (const { dataDir } of members) await fill(join(dataDir, 'store'), founder.memberId);
       const first = await startMember(founder.dataDir, 'm1');
       const peers = first.listen.flatMap((address) => ['--peer', address]);
@@ -102,11 +102,11 @@ async function prefixSearch(): Promise<void> {
   }
 }
 
-/** @returns ms of each search, shortest first. */
+/** @returns the search latencies in ms, ascending. */
 async function searchTimes(member: RunningMember): Promise<readonly number[]> {
   const tookMs: number[] = [];
   for (let search = 0; search < SEARCHES; search += 1) {
-    // 111 keys begin with three digits, 11 with four, as somebody types on.
+    // Alternate prefixes, as if the user kept typing: three digits match 111 keys, four match 11.
     const prefix = `key-${100 + ((search * 37) % 900)}${search % 2 === 0 ? '' : '5'}`;
     const beganMs = performance.now();
     const answer = await member.ask('GET', `/v1/buckets/figures/keys?prefix=${prefix}&limit=${SEARCH_LIMIT}`);
@@ -192,12 +192,12 @@ async function siblingBytes(): Promise<void> {
   }
 }
 
-/** Bytes that a process has made the disk write, in whole pages. */
+/** Bytes that the process has written to disk, counted in whole pages. */
 function writtenBytes({ child }: RunningMember): number {
   return Number(/^write_bytes: (\d+)$/m.exec(readFileSync(`/proc/${child.pid}/io`, 'utf8'))?.[1]);
 }
 
-/** Members of a new team, all up. */
+/** Starts a team and waits until all members are up. */
 async function startTeam(dir: string, count: number): Promise<RunningMember[]> {
   const members = [
     await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Figures', '--partitions', String(PARTITIONS)]),

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:files [MiB]`: a file from one member to its teammate, beside `scp` and a bare TCP copy over the
- * same loopback, with the memory of both members and what people's requests take meanwhile. scp needs
- * an `sshd` program (`SSHD` names another one), which is started for it alone.
+ * `npm run bench:files [MiB]`: transfers a file between two members, compared with `scp` and a plain TCP copy over
+ * loopback. Also reports both members' memory and the latency of concurrent requests. The `scp` figure needs an `sshd`
+ * binary (set `SSHD` to override its path), which the benchmark starts itself.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createReadStream, createWriteStream } from 'node:fs';
@@ -98,7 +98,7 @@ function talk(
 
 async function send(member: RunningMember): Promise<void> {
   const { sent, answered } = talk(member, 'PUT', mebibytes * MEBIBYTE);
-  // A refusal comes before the end of the file, and says more than that the line was closed.
+  // Ignore upload errors: a refusal arrives before the upload ends and explains more than the closed connection.
   const [answer] = await Promise.all([answered, pipeline(createReadStream(source), sent).catch(() => undefined)]);
   if (answer.statusCode !== 200)
     throw new Error(`the file was refused: ${answer.statusCode ?? 0} ${await text(answer)}`);
@@ -124,7 +124,7 @@ async function tcpCopy(): Promise<void> {
   server.close();
 }
 
-/** `undefined` where no sshd runs. */
+/** Returns `undefined` if sshd is unavailable. */
 async function timedScp(): Promise<number | undefined> {
   const program = process.env['SSHD'] ?? '/usr/sbin/sshd';
   if (
@@ -141,7 +141,7 @@ async function timedScp(): Promise<number | undefined> {
     join(dir, 'sshd'),
     `ListenAddress 127.0.0.1:${port}\nHostKey ${host}\nAuthorizedKeysFile ${join(dir, 'authorized')}\nStrictModes no\nUsePAM no\nPidFile none\nSubsystem sftp internal-sftp\n`,
   );
-  // Run by root, it wants an empty folder that the system's own service would have made.
+  // When run as root, sshd needs an empty directory that the system service normally creates.
   const madeFolder =
     process.getuid?.() === 0 &&
     (await mkdir(SSHD_EMPTY).then(
@@ -193,7 +193,7 @@ async function mustBeSame(path: string): Promise<void> {
   await ended(spawn('cmp', ['-s', source, path]));
 }
 
-/** One read and one write at each member in turn, as people who work meanwhile. */
+/** Measures request latency during `work` by alternating reads and writes on each member. */
 async function peopleWhile(
   all: readonly RunningMember[],
   work: () => Promise<unknown>,
@@ -224,7 +224,9 @@ async function peopleWhile(
   return { p50: at(0.5), p99: at(0.99), failed };
 }
 
-/** Bytes. `own`: only the member can give it back. LevelDB maps its tables, and the system drops such pages as soon as anybody needs the room. */
+/**
+ * Resident memory in bytes. `own` excludes LevelDB's memory-mapped tables, whose pages the OS can reclaim at any time.
+ */
 interface Resident {
   readonly own: number;
   readonly all: number;
@@ -235,7 +237,7 @@ interface Memory {
   highest: Resident;
 }
 
-/** Of Linux. */
+/** Samples each member's memory from `/proc`. Linux only. */
 function watchMemory(all: readonly RunningMember[]): { readonly stop: () => readonly Memory[] } {
   const seen = all.map((): Memory => ({ start: NOTHING, highest: NOTHING }));
   const look = async (): Promise<void> => {

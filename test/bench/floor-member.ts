@@ -1,4 +1,4 @@
-/** The floor of `bench.ts`, as a child of it. */
+/** One baseline process, forked by `bench.ts`. */
 import { ClassicLevel } from 'classic-level';
 import { cpuMicros, drive } from './load.ts';
 import type { BenchRequest, BenchResult } from './bench-protocol.ts';

@@ -1,4 +1,6 @@
-/** The floor behind Node's own HTTP server, as a child of `peers.ts`: keys in the path, values in the body. */
+/**
+ * One baseline process behind Node's HTTP server, forked by `peers.ts`. The key is the path and the value is the body.
+ */
 import { ClassicLevel } from 'classic-level';
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';

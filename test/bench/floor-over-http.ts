@@ -1,4 +1,7 @@
-/** What Node allows at all: three processes with its HTTP server, raw TCP and classic-level, with no ring, causality or encryption. */
+/**
+ * The baseline for `peers.ts`: three processes using Node's HTTP server, raw TCP and classic-level, without ring,
+ * causality or encryption.
+ */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

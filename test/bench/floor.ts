@@ -1,6 +1,6 @@
 /**
- * What three processes can do at all with raw TCP and classic-level: 2 of 3, fsynced by group commit, with no ring, no
- * causality and no encryption.
+ * The baseline ("floor"): three processes using raw TCP and classic-level, with a 2-of-3 quorum and fsync by group
+ * commit, but without ring, causality or encryption.
  */
 import type { ClassicLevel } from 'classic-level';
 import type { Socket } from 'node:net';

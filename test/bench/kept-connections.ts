@@ -1,12 +1,12 @@
 /**
- * An HTTP/1.1 client that does no more than the benchmark needs: one request at a time on each kept connection,
- * and answers with a `Content-Length`. It shares the cores with the members, and node:http's costs twice as much.
+ * A minimal HTTP/1.1 client: one request at a time per keep-alive connection, and only responses with a
+ * `Content-Length`. The client shares the CPU with the members, and node:http's client costs twice as much.
  */
 import { connect, type Socket } from 'node:net';
 
 interface Call {
   readonly request: Buffer;
-  /** @param status `undefined`: the connection was closed before an answer began. */
+  /** @param status `undefined` if the connection closed before a response began. */
   readonly answered: (status: number | undefined, bodyBytes: number) => void;
 }
 
@@ -14,7 +14,7 @@ const STATUS_AT = 'HTTP/1.1 '.length;
 const STATUS_CHARS = 3;
 const HEAD_END = Buffer.from('\r\n\r\n');
 
-/** To one member. */
+/** A pool of keep-alive connections to one member. */
 export class KeptConnections {
   readonly #port: number;
   readonly #idle: Connection[] = [];
@@ -24,7 +24,7 @@ export class KeptConnections {
     this.#port = port;
   }
 
-  /** @returns the answer's status, and how many bytes its body has. */
+  /** @returns the response's status and body size. */
   call(request: Buffer): Promise<{ readonly status: number; readonly bodyBytes: number }> {
     const kept = this.#idle.pop();
     const connection = kept ?? this.#open();
@@ -36,7 +36,7 @@ export class KeptConnections {
             this.#idle.push(connection);
             resolve({ status, bodyBytes });
           } else if (kept === undefined) reject(new Error('a member closed the connection without an answer'));
-          // It had been idle for a while, and was closed as the request left.
+          // The server closed the idle connection just as the request was sent, so retry.
           else this.call(request).then(resolve, reject);
         },
       });
@@ -61,7 +61,7 @@ export class KeptConnections {
 class Connection {
   readonly #socket: Socket;
   #call: Call | undefined;
-  /** Of an answer whose head is not whole yet. */
+  /** The bytes of an incomplete response header. */
   #head: Buffer | undefined;
   #status = 0;
   #bodyBytes = 0;
@@ -71,7 +71,7 @@ class Connection {
     this.#socket = socket;
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => this.#take(chunk));
-    // What matters of it is that the connection closes.
+    // The `close` event that follows handles the failure.
     socket.on('error', () => undefined);
     socket.on('close', () => {
       closed();
@@ -94,7 +94,7 @@ class Connection {
     if (this.#missingBytes === 0) this.#end(this.#status);
   }
 
-  /** @returns whether the head is whole. */
+  /** @returns whether the header is complete. */
   #begin(bytes: Buffer): boolean {
     const headBytes = bytes.indexOf(HEAD_END);
     this.#head = headBytes < 0 ? bytes : undefined;

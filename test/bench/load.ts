@@ -1,4 +1,4 @@
-/** Drives an operation, with a fixed number in flight or at a fixed rate, and says how it went. */
+/** Load generators with fixed concurrency or a fixed rate, which report throughput and latency. */
 
 export interface LoadResult {
   readonly opsPerSecond: number;
@@ -12,12 +12,12 @@ export interface FloodResult {
   readonly failed: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Resident memory of the coordinating process, the most and at the start. */
+  /** Peak and initial resident memory of the coordinating process. */
   readonly rssMaxBytes: number;
   readonly rssStartBytes: number;
 }
 
-/** @param operations How many in all; the first tenth warms up and is not counted. */
+/** @param operations The total count. The first tenth is warm-up and is not measured. */
 export async function drive(
   inFlight: number,
   operations: number,
@@ -49,7 +49,7 @@ export async function drive(
 
 const TICK_MS = 5;
 
-/** Starts operations at a fixed rate, however many are under way (an open loop). */
+/** Starts operations at a fixed rate, however many are in flight (an open loop). */
 export async function flood(
   { perSecond, seconds }: { readonly perSecond: number; readonly seconds: number },
   operation: (index: number) => Promise<string>,

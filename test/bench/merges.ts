@@ -1,4 +1,7 @@
-/** `npm run bench:merges [SEEDS]`: the share of random concurrent edits that merges without a question, beside `git merge-file`. */
+/**
+ * `npm run bench:merges [SEEDS]`: the share of random concurrent edits that merge automatically, compared with `git
+ * merge-file`.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:overload`: what a member does with ten times the writes that it can carry. Read
- * the ratios: accepted ones must stay about as quick as at the brim, memory flat, the rest refused.
+ * `npm run bench:overload`: offers a member ten times its write capacity. Accepted writes should be about as fast as at
+ * full capacity, memory should stay flat, and the excess should be refused.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

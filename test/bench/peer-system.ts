@@ -1,9 +1,9 @@
-/** A database of three members that `peers.ts` measures over the network that programs use. */
+/** A three-member database that `peers.ts` measures through its client API. */
 export interface PeerSystem {
   readonly pids: readonly number[];
   /** @param index Spreads the requests over the members. */
   put(index: number, key: string, value: Uint8Array): Promise<void>;
-  /** @returns How many bytes came, with whatever frames them. */
+  /** @returns the number of bytes received, including any framing. */
   get(index: number, key: string): Promise<number>;
   stop(): Promise<void>;
 }

@@ -1,10 +1,10 @@
 /**
- * `npm run bench:peers`: Ringleaf over HTTP beside etcd over gRPC, in one run: three members each on
- * loopback, encrypted between each other, 1 KiB values fsynced on two of three, requests spread over
- * the members. They take turns, and each line is the round whose ratio is the median. Each begins with requests
- * that are not counted: members run for days, and their first seconds are another matter. The client shares the
- * cores, so its own time stands beside that of the members. The floor is what Node allows at all: its HTTP server, raw TCP
- * and LevelDB, without a ring, causality or encryption.
+ * `npm run bench:peers`: compares Ringleaf over HTTP with etcd over gRPC. Each runs three members on loopback with
+ * encrypted peer traffic. Values are 1 KiB, fsynced on two of three members, and requests are spread over all members.
+ *
+ * The systems alternate, and each line shows the round with the median ratio. Each is warmed up first, since real
+ * members run for days. The client shares the CPU, so its time is reported too. The "floor" is the baseline: Node's
+ * HTTP server, raw TCP and LevelDB, without ring, causality or encryption.
  *
  *     npm run bench:peers [-- --rounds 5] [--only ringleaf|etcd|floor]
  */
@@ -20,13 +20,13 @@ import { startRingleaf } from './ringleaf.ts';
 
 const VALUE_BYTES = 1024;
 const OPERATIONS: Readonly<Record<number, number>> = { 1: 1_000, 16: 8_000, 64: 12_000 };
-/** Of each kind. Both systems are warm after them, and a member has opened its search index. */
+/** Applies to both puts and gets. Enough to warm up each system and for a member to open its search index. */
 const WARM_UP = { inFlight: 64, operations: 12_000 };
 
 interface Figure extends LoadResult {
-  /** Processor time of all three members an operation. */
+  /** CPU time per operation, summed over the three members. */
   readonly cpuMicros: number;
-  /** The same of the client. */
+  /** The client's CPU time per operation. */
   readonly clientMicros: number;
 }
 
@@ -42,7 +42,7 @@ async function measure(name: Name): Promise<Map<string, Figure>> {
     const measured: Figure[] = [];
     const put = (index: number): Promise<void> => system.put(index, `${keys}-${index}`, value);
     const get = async (index: number): Promise<void> => {
-      // Another member than that which wrote it.
+      // Read from a different member than the one that took the write.
       if ((await system.get(index + 1, `${keys}-${index}`)) < VALUE_BYTES) throw new Error(`${name}: a value is wrong`);
     };
     for (const operation of [put, get]) {

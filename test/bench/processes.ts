@@ -1,10 +1,10 @@
-/** What processes have used, as Linux counts it. */
+/** Reads the CPU usage of processes from Linux's `/proc`. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A process's time is counted in these. */
+/** The unit of the times in `/proc/<pid>/stat`. */
 const TICKS_PER_SECOND = 100;
-/** Idle members say a few words to each other each second: less than this share of a core, three times in a row. */
+/** Idle members still gossip every second, so "quiet" means below this share of a core for three samples in a row. */
 const QUIET = { looks: 3, everyMs: 1_000, share: 0.12 };
 
 /** User and system time of the processes, µs. */
@@ -16,7 +16,7 @@ export function cpuMicros(pids: readonly number[]): number {
   return (ticks.reduce((sum, one) => sum + one, 0) / TICKS_PER_SECOND) * 1_000_000;
 }
 
-/** Until the processes have nothing left to do, work that they had put off included. */
+/** Waits until the processes are idle, including any deferred work. */
 export async function untilQuiet(pids: () => readonly number[]): Promise<void> {
   for (let looks = 0; looks < QUIET.looks; looks += 1) {
     const before = cpuMicros(pids());

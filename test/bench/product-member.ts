@@ -1,4 +1,4 @@
-/** The product, in one of three processes: engine, libp2p and classic-level as a member runs them. */
+/** One of the product's three benchmark processes: the engine, libp2p and classic-level, set up as in a member. */
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import type { Admission, MemberRecord, Team } from '../../p2p/index.ts';
 import { admitMember, DEFAULT_CONFIG, Driver, foundTeam, TEAM_NONCE_BYTES } from '../../p2p/index.ts';
@@ -124,7 +124,7 @@ async function run(request: BenchRequest): Promise<BenchResult> {
   return { ...result, cpuMicros: cpuMicros() - before };
 }
 
-/** A request keeps its room until this disk has it, which may be after its answer: then the next one has to wait a moment. */
+/** Retries on overload. A request holds its budget until the local write is durable, which may be after its reply. */
 async function accepted(ask: () => Promise<Outcome>): Promise<Outcome> {
   for (let tries = 1; ; tries += 1) {
     const outcome = await ask();
@@ -133,7 +133,7 @@ async function accepted(ask: () => Promise<Outcome>): Promise<Outcome> {
   }
 }
 
-/** Always the same thousand keys, so that memory that grows is the queue's and not the store's. */
+/** Reuses 1,000 keys, so that any memory growth comes from queues rather than the store. */
 async function floodWith({ valueBytes, ...rate }: FloodRequest): Promise<FloodResult> {
   const value = new Uint8Array(valueBytes).fill(7);
   const put = (index: number): Promise<Outcome> =>

@@ -1,4 +1,4 @@
-/** Output of a benchmark of the window: a floor, a figure, and their ratio. */
+/** Prints window benchmark results: baseline, measurement and their ratio. */
 
 export function line(what: string, floor: number, value: number, wanted: string): void {
   const cells = [floor.toFixed(1).padStart(10), value.toFixed(1).padStart(11), (value / floor).toFixed(2).padStart(8)];

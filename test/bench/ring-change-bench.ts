@@ -1,8 +1,7 @@
 /**
- * `npm run bench:ringchange`: what people feel while a team changes under them. Four members with
- * their keys, a quarter of the load that one of them carries, and then two joins (one joiner killed half-way)
- * and two leaves. Read the ratio to the quiet time of the same run: it fails above `RATIO_MAX`, and
- * when an acknowledged write is gone. Loopback only. With a number: that many keys instead of 20,000.
+ * `npm run bench:ringchange [KEYS]`: request latency during ring changes, on loopback. Four members hold 20,000 keys by
+ * default and serve a quarter of one member's capacity. Then two members join, one of which is killed halfway, and two
+ * leave. Fails if latency exceeds `RATIO_MAX` times that of the quiet phase, or if an acknowledged write is lost.
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -17,14 +16,14 @@ const KEYS = Number(process.argv[2] ?? 20_000);
 const VALUE_BYTES = 200;
 const PARTITIONS = 256;
 /**
- * Of what one member carries when nothing else runs. Here up to six members and the load share two cores: with a
- * quarter they are half busy, as nobody's machine on a LAN is, and there is something left to change a ring with.
+ * The load, as a share of one member's capacity. Up to six members and the load generator share two cores. A quarter
+ * keeps those half busy, which is more than on a real LAN, and still leaves CPU for the ring change.
  */
 const SHARE = 0.25;
 const LANES = 64;
 const CAPACITY_MS = 6_000;
 const WARM_UP_MS = 3_000;
-/** Several rounds of exchanges, so that what is compared with is no lucky moment. */
+/** Spans several anti-entropy rounds, so that the baseline is representative. */
 const QUIET_MS = 60_000;
 const KEYS_AT_KILL = KEYS / 20;
 const RATIO_MAX = 3;

@@ -1,4 +1,4 @@
-/** Three members as people run them, and a program that asks them over HTTP on kept connections. */
+/** Three ordinary members, and an HTTP client with keep-alive connections to them. */
 import { startTeam } from '../cluster/member-harness.ts';
 import { KeptConnections } from './kept-connections.ts';
 import type { PeerSystem } from './peer-system.ts';

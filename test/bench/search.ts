@@ -1,8 +1,9 @@
 /**
- * `npm run bench:search [KEYS…]`: the search index over a store with so many records of 1 KiB. Each
- * question counts as the processor time of all threads, which is what it takes on a machine with nothing
- * else to do, in the best of several rounds. Wanted: 50 ms for 95 of 100 questions, 100 MB of memory at
- * most, a change found a second later, an index smaller than the data.
+ * `npm run bench:search [KEYS…]`: measures the search index over that many 1 KiB records. Query time is the CPU time of
+ * all threads in the best of several rounds, which approximates latency on an idle machine.
+ *
+ * Targets: p95 of 50 ms, at most 100 MB of memory, changes searchable within a second, and an index smaller than the
+ * data.
  */
 import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -33,7 +34,7 @@ const CHANGES = 5;
 const POLL_MS = 20;
 const BUCKET = 'inventory';
 
-/** By how people ask. Common words are asked for as often as they are written. */
+/** Query generators by kind. Words are queried as frequently as they occur in the texts. */
 const QUESTION = {
   'one word': (at: number) => wordAt(at * 7_919),
   'one letter': (at: number) => wordAt(at * 7_919).slice(0, 1),
@@ -134,13 +135,13 @@ async function untilWhole(search: Search): Promise<void> {
   while (!(await search.find({ q: 'nothing', limit: 1, from: 0 })).complete) await sleep(POLL_MS);
 }
 
-/** The n-th word of all texts: few words are common, as in any language. */
+/** The n-th word of the corpus. As in natural language, a few words are very common. */
 function wordAt(n: number): string {
   const share = ((Math.imul(n + 1, 2_654_435_761) >>> 0) + 1) / 2 ** 32;
   return spelt(Math.floor(VOCABULARY ** share) - 1);
 }
 
-/** Syllables, so that many words begin alike. */
+/** Builds a word from syllables, so that many words share a prefix. */
 function spelt(rank: number): string {
   const syllables = [
     'ka',
@@ -206,7 +207,7 @@ function mutation(record: number, text: string): Mutation {
   };
 }
 
-/** Without garbage, which is the store's and the questions' as well. */
+/** Collects garbage first, since the store and the queries also produce some. */
 function residentBytes(): number {
   collect();
   return process.memoryUsage().rss;

@@ -1,4 +1,4 @@
-/** Prints what the store does a second: `node test/bench/store-bench.ts`. 1 KiB objects. */
+/** `node test/bench/store-bench.ts`: store operations per second with 1 KiB objects. */
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ const put = (index: number) => objectMutation(pick(index), values[index % 64] ??
 await store.commit(refs.map((_, index) => put(index)));
 for (const inFlight of [1, 16, 64]) await measure('commit', inFlight, (index) => store.commit([put(index)]));
 await measure('commit + version', 64, (index) => store.commit([put(index), version(pick(index), index)]));
-// The same few keys again and again, so that each has as many versions as are kept.
+// Reuse a few keys, so that each has a full history.
 const hot = (index: number) => pick(index % HOT_KEYS);
 await measure('commit + version of hot keys', 64, (index) =>
   store.commit([put(index % HOT_KEYS), version(hot(index), index, { sibling: values[index % 64] })]),

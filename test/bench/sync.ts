@@ -1,8 +1,7 @@
 /**
- * `npm run bench:sync`: what it takes of the processors of all members together until 100,000 records are imported into
- * a team of three, until a laptop that was away has 10,000 changes, and until a new device has everything. Each counts
- * to its very end, the search index included: until no member has anything to do. How busy the machine is with other
- * things changes the time, and hardly the processor time.
+ * `npm run bench:sync`: total CPU time of all members to import 100,000 records into a team of three, to catch up a
+ * device that missed 10,000 changes, and to fill a new device. Each phase lasts until all members are idle, so it
+ * includes search indexing. Other load changes wall time, but hardly CPU time.
  *
  *     npm run bench:sync [-- --records 100000] [--changes 10000] [--launcher main/ringleaf.js of another checkout]
  */
@@ -97,7 +96,7 @@ function pids(): readonly number[] {
   return members.flatMap(({ child }) => child.pid ?? []);
 }
 
-/** Only the member can give it back: tables that LevelDB maps are not in it. */
+/** Anonymous resident memory, which excludes LevelDB's memory-mapped tables. */
 function ownBytes(pid: number): number {
   return Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1_024;
 }
@@ -137,7 +136,7 @@ async function keysOf(member: RunningMember): Promise<number> {
   return (await member.ask('GET', '/v1/status')).json().counts.keys;
 }
 
-/** As people do: each replaces what was read. */
+/** Changes records by read-modify-write, as a user would. */
 async function changeAll(member: RunningMember): Promise<void> {
   let next = 0;
   const lane = async (): Promise<void> => {

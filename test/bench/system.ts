@@ -1,4 +1,4 @@
-/** A system under test: three processes on loopback, told what to do over Node's IPC. */
+/** A system under test: three processes on loopback, controlled over Node's IPC. */
 import type { ChildProcess } from 'node:child_process';
 import { fork } from 'node:child_process';
 import { join } from 'node:path';

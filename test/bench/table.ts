@@ -1,7 +1,9 @@
 /**
- * `npm run bench:table [ROWS]`: a spreadsheet of 20,000 items dropped on the window, imported, and worked
- * with as a table, in Chromium over a real member. Wanted: the first rows in 300 ms, a filter in 100 ms,
- * a frame of scrolling in 16.7 ms, and no frame above 200 ms while the file is looked through and imported.
+ * `npm run bench:table [ROWS]`: imports a 20,000-row spreadsheet and uses it as a table, in Chromium with a real
+ * member.
+ *
+ * Targets: first rows in 300 ms, filtering in 100 ms, 16.7 ms per scroll frame, and no frame over 200 ms during preview
+ * and import.
  */
 import { rm } from 'node:fs/promises';
 import { chromium, type Page } from 'playwright-core';
@@ -13,7 +15,7 @@ import { median, quantile } from './ratios.ts';
 const ROWS = Number(process.argv[2] ?? 20_000);
 const OPENINGS = 7;
 const FRAMES = 300;
-/** A wheel that is spun moves as quickly. */
+/** Pixels per frame, about the speed of a spun mouse wheel. */
 const WHEEL_PX = 120;
 const MADE_MS_MAX = 280_000;
 const ROOMS = ['A1', 'B12', 'C3', 'D207'];
@@ -54,7 +56,7 @@ function sheet(): string {
   return ['Number,Item,Room,Next service,Price,Place', ...rows].join('\n');
 }
 
-/** The longest frames are what somebody sees of it who goes on working. */
+/** Measures the import and its longest frames, which a user who keeps working would notice. */
 async function importing(page: Page): Promise<void> {
   await page.evaluate(watchFrames);
   await page.evaluate((text) => {
@@ -79,7 +81,7 @@ async function importing(page: Page): Promise<void> {
   tell('a frame meanwhile', frames);
 }
 
-/** From the click on a folder to its first rows on the screen, and to all of them. */
+/** Time from opening a folder until its first rows are shown, and until all are loaded. */
 async function opening(page: Page): Promise<void> {
   const [first, all]: [number[], number[]] = [[], []];
   for (let run = 0; run < OPENINGS; run += 1) {
@@ -168,7 +170,7 @@ async function timeFilter(words: string): Promise<number> {
   const began = performance.now();
   field.value = words;
   field.dispatchEvent(new InputEvent('input', { bubbles: true }));
-  // The first frame draws it, the second begins when that is done.
+  // The first frame renders the result; the second starts once that is done.
   for (let frames = 0; frames < 2; frames += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
   return performance.now() - began;
 }

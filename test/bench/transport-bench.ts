@@ -1,6 +1,6 @@
 /**
- * Requests a second over the transport: two processes on loopback, 1 KiB out and back, at 1, 16
- * and 64 in flight. Prints req/s and this process's CPU µs a request (both sides do equal work).
+ * Measures transport throughput: two processes on loopback echo 1 KiB with 1, 16 and 64 requests in flight. Prints
+ * requests per second and this process's CPU µs per request (both sides do equal work).
  *
  *     node test/bench/transport-bench.ts
  */

@@ -1,8 +1,7 @@
 /**
- * `npm run bench:typing`: from a key in one window to the frame that shows its letter in a
- * teammate's, in a note and in a checklist, over two members on this machine, beside a bare WebSocket
- * relay between two pages of the same browser. They take turns in one run, so that other work meets
- * them alike.
+ * `npm run bench:typing`: latency from a keystroke in one window to the frame that shows it in a teammate's, for a note
+ * and a checklist on two local members. The baseline is a bare WebSocket relay between two pages of the same browser.
+ * The cases alternate, so that other load affects them equally.
  */
 import { createServer, type Server } from 'node:http';
 import { rm } from 'node:fs/promises';
@@ -16,15 +15,15 @@ import { line, median, quantile } from './ratios.ts';
 
 const ROUNDS = Number(process.env['RINGLEAF_BENCH_ROUNDS'] ?? 10);
 const KEYSTROKES_A_ROUND = 50;
-/** So long a key is held: people need longer for a letter. */
+/** How long each key is held; faster than people type. */
 const PAUSE_MS = 60;
 
 interface Pair {
   readonly from: Page;
   readonly to: Page;
-  /** Where one writes. */
+  /** Selector of the input in `from`. */
   readonly field: string;
-  /** Where the letters appear. */
+  /** Selector of the element in `to` where the letters appear. */
   readonly shown: string;
 }
 
@@ -69,7 +68,7 @@ try {
   await rm(dir, { recursive: true, force: true });
 }
 
-/** Hands each message to the other page, and does nothing else. */
+/** Starts a server that only forwards each message to the other page. */
 async function startRelay(): Promise<Server> {
   const server = createServer((_, answer) =>
     answer.setHeader('Content-Type', 'text/html').end('<textarea></textarea><pre></pre>'),
@@ -134,7 +133,7 @@ async function together(of: Browser, { key, type: contentType, text, field }: Sh
   return { from, to, field, shown: field };
 }
 
-/** @returns ms from each key to the frame with its letter. */
+/** @returns the latency in ms from each keystroke to the frame that shows it. */
 async function type({ from, to, field }: Pair): Promise<readonly number[]> {
   await from.locator(field).click();
   await from.keyboard.press('Control+End');
@@ -157,7 +156,7 @@ interface Seen {
   readonly __seen: number[];
 }
 
-/** In the page. Pages of one browser have one clock. */
+/** Runs in the page and records keystroke times. All pages of one browser share a clock. */
 function notePresses(): void {
   const pressed: number[] = [];
   Object.assign(window, { __pressed: pressed });
@@ -168,7 +167,10 @@ function notePresses(): void {
   );
 }
 
-/** In the page: when each further letter was in a frame. What a field holds is no part of the document, so each frame is looked at. */
+/**
+ * Runs in the page and records when each new letter is painted. Polls every frame, since a field's value is not part of
+ * the DOM.
+ */
 function noteLetters(selector: string): void {
   const seen: number[] = [];
   Object.assign(window, { __seen: seen });
@@ -180,7 +182,7 @@ function noteLetters(selector: string): void {
     const more = (text.match(/x/g) ?? []).length - letters;
     if (more <= 0) return;
     letters += more;
-    // A message comes after the picture.
+    // A message posted during a frame is delivered after the paint.
     const channel = new MessageChannel();
     channel.port1.onmessage = () => seen.push(...Array<number>(more).fill(performance.timeOrigin + performance.now()));
     channel.port2.postMessage(null);

@@ -1,6 +1,6 @@
 /**
- * Keystrokes in the editor and its forms, beside a bare text field in the same browser: one at a
- * time, from the key to the frame that shows it, and as many as there can be, as a key held down.
+ * Measures typing in the editor and its forms against a bare text field in the same browser: the latency of single
+ * keystrokes, and the throughput with a key held down.
  */
 import type { Page } from 'playwright-core';
 import { LinkGate } from '../e2e/link-gate.ts';
@@ -60,7 +60,7 @@ export const RECORDS: readonly TypedRecord[] = [
   },
 ];
 
-/** @param open The address of a key in the bucket that the records are in. */
+/** @param open Returns the URL of a key in the bucket that holds the records. */
 export async function typing(newPage: () => Promise<Page>, open: (key: string) => string): Promise<void> {
   const bare = await newPage();
   await bare.setContent('<textarea style="width:800px;height:700px"></textarea>');
@@ -80,7 +80,7 @@ export async function typing(newPage: () => Promise<Page>, open: (key: string) =
   }
 }
 
-/** The same while the member says nothing. */
+/** Repeats the measurement while the member's replies are held back. */
 async function unanswered(page: Page, gate: LinkGate, field: string, answered: number): Promise<void> {
   for (const call of ['get', 'put', 'placement', 'status', 'members', 'keys'] as const) gate.hold(call);
   const typed = await type(page, field);
@@ -88,15 +88,15 @@ async function unanswered(page: Page, gate: LinkGate, field: string, answered: n
 }
 
 interface Typed {
-  /** From each key to the frame that shows its letter. */
+  /** Latency from each keystroke to the frame that shows it. */
   readonly each: readonly number[];
-  /** From the first to the frame after the last, for each. */
+  /** Mean time per keystroke while a key is held down. */
   readonly held: number;
 }
 
 async function type(page: Page, selector: string): Promise<Typed> {
   await page.locator(selector).first().click();
-  // Until what the page had to do for its opening is done.
+  // Wait until the page has finished its startup work.
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   await page.evaluate(countFrames);
   const shown = (count: number) =>
@@ -112,7 +112,7 @@ async function type(page: Page, selector: string): Promise<Typed> {
   return { each: each.slice(0, KEYSTROKES), held: (performance.now() - started) / HELD_DOWN };
 }
 
-/** In the page. */
+/** Runs in the page and records the time from each keystroke to its paint. */
 function countFrames(): void {
   const times: number[] = [];
   const before = '__typed' in window;

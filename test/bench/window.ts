@@ -1,7 +1,7 @@
 /**
- * `npm run bench:window`: the window over a real member with 100,000 keys, in Chromium, each figure
- * beside a floor in the same browser: an empty page, a plain list of as many rows, the member's own
- * answer, a bare text field. Read the ratios: the machines are noisy.
+ * `npm run bench:window`: measures the window in Chromium with a real member holding 100,000 keys. Each figure has a
+ * baseline ("floor"): an empty page, a plain list of equal length, the member's own response time, or a bare text
+ * field. Compare ratios, since absolute figures are noisy.
  */
 import { Agent, request } from 'node:http';
 import { rm } from 'node:fs/promises';
@@ -17,18 +17,18 @@ import { RECORDS, typing } from './window-typing.ts';
 const KEYS = Number(process.env['RINGLEAF_BENCH_KEYS'] ?? 100_000);
 const AT_ONCE = 64;
 const OPENINGS = 9;
-/** Code that comes after the first rows: people look at a list before they click. */
+/** Chunks that load after the first rows; users read a list before they click in it. */
 const EDITORS = ['codemirror', 'NoteBar', 'FormArea'];
 const FRAMES = 300;
 const VIEWPORT = { width: 1280, height: 800 };
 const SEARCHES = 25;
-/** Keys in one folder: they are one row. */
+/** This many keys share one folder, which is shown as a single row. */
 const KEYS_IN_FOLDER = 20_000;
 const ROW_PX = 52;
-/** A wheel that is spun moves as quickly. */
+/** Pixels per frame, about the speed of a spun mouse wheel. */
 const WHEEL_PX = 120;
 
-/** Not in order, as people do not write in order. */
+/** Shuffles the names, since users do not create keys in sorted order. */
 const nameOf = (index: number): string => nameAt((index * 7919) % KEYS);
 const nameAt = (place: number): string => `item-${String(place).padStart(6, '0')}`;
 
@@ -84,12 +84,12 @@ async function fill(of: RunningMember): Promise<void> {
   agent.destroy();
 }
 
-/** In a context of its own, which ends with it. */
+/** Opens a page in its own context, which closes with the page. */
 function newPage(of: Browser): Promise<Page> {
   return of.newPage({ viewport: VIEWPORT });
 }
 
-/** From asking for the page to its first paint with contents, and to the first rows of keys. */
+/** Time from navigation to the first contentful paint, and to the first rows. */
 async function opening(of: Browser): Promise<void> {
   const floors: number[] = [];
   const opened: Opened[] = [];
@@ -119,14 +119,14 @@ interface Opened {
   readonly rows: number;
 }
 
-/** In a browser that keeps its files and was here before, as on all days after the first. */
+/** Measures opening with a warm browser cache, as on every start after the first. */
 async function openLater(): Promise<readonly Opened[]> {
   const context = await chromium.launchPersistentContext(join(dir, 'browser'), {
     executablePath,
     args: [...args],
     viewport: VIEWPORT,
   });
-  // Without a page of its own the browser would end with the first.
+  // Keep a spare page open, or the browser would exit when the first measured page closes.
   await context.newPage();
   const times: Opened[] = [];
   for (let run = 0; run <= OPENINGS; run += 1)
@@ -153,8 +153,8 @@ async function openOnce(page: Page, hash: string, awaited: string): Promise<Open
 }
 
 /**
- * From a click on a row to the picture with its text in the editor. The code of the editors has come before, as it
- * has before people click. The floor is a click that puts a word into an empty page.
+ * Time from clicking a row to the frame that shows its text in the editor. The editor code is already loaded, as it is
+ * by the time a user clicks. The baseline is a click that adds text to an empty page.
  */
 async function records(of: Browser): Promise<void> {
   const bare = await newPage(of);
@@ -196,7 +196,7 @@ async function records(of: Browser): Promise<void> {
   line('a record after the click, ms, median; others', median(floors), median(laters), '< 30');
 }
 
-/** From the event of the click, so that the way of the mouse does not count, to the frame that shows the text. */
+/** Time from the click event, which excludes mouse movement, to the frame that shows the text. */
 async function openByClick(page: Page, target: string, place: string): Promise<number> {
   await page.evaluate((selector) => {
     const timed = Promise.withResolvers<number>();
@@ -231,7 +231,7 @@ function firstPaint(page: Page): Promise<number> {
   );
 }
 
-/** A wheel spun over the list, from its top while pages come, and again when all is there. */
+/** Measures scrolling the list: from the top while pages load, and again once all are loaded. */
 async function scrolling(of: Browser): Promise<void> {
   const plain = await newPage(of);
   await plain.setContent(
@@ -271,7 +271,7 @@ async function heapOf(page: Page): Promise<number> {
   return usedSize;
 }
 
-/** Times between frames while one scrolls by so much at each. */
+/** Returns the frame intervals while scrolling `by` pixels per frame. */
 async function spin(page: Page, selector: string, by = WHEEL_PX): Promise<readonly number[]> {
   return page.evaluate(
     ({ selector: of, by: px, count }) =>
@@ -292,7 +292,7 @@ async function spin(page: Page, selector: string, by = WHEEL_PX): Promise<readon
   );
 }
 
-/** In the page: stays at the end of the list until that is the end of the bucket. */
+/** Runs in the page and keeps scrolling to the bottom until the bucket's last key is loaded. */
 async function loadAll(count: number): Promise<number> {
   const list = document.querySelector('[data-testid=key-rows]') as HTMLElement;
   const last = String(count - 1).padStart(6, '0');
@@ -304,7 +304,7 @@ async function loadAll(count: number): Promise<number> {
   return -1;
 }
 
-/** From a keystroke in the search field to the rows that begin like that. The floor is the member's own answer. */
+/** Time from a keystroke in the search field to the matching rows. The baseline is the member's response time. */
 async function searching(of: Browser): Promise<void> {
   const page = await newPage(of);
   await page.goto(addressOf('#/keys/stock'));
@@ -330,7 +330,7 @@ async function searching(of: Browser): Promise<void> {
   line('prefix search, ms, 95 of 100', quantile(floors, 0.95), quantile(times, 0.95), '< 100');
 }
 
-/** In the page: types the last character, and waits until only rows of that prefix are painted. */
+/** Runs in the page: enters the prefix and waits until only matching rows are painted. */
 function timeSearch(prefix: string): Promise<number> {
   const field = document.querySelector('[data-testid=key-search]') as HTMLInputElement;
   const started = performance.now();

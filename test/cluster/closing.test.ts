@@ -1,4 +1,4 @@
-/** "Safe to close this device?" over real members, and over a restart of the one that is asked. */
+/** Tests the safe-to-close status with real members, including across a restart. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
@@ -37,7 +37,7 @@ async function again(index: number): Promise<void> {
   members[index] = await startMember(member(index).dataDir, `m${index + 1}`, samePlace(member(index)));
 }
 
-test('TS-3 TS-4 a write on this device alone is reported until copied', TIMEOUT, async () => {
+test('TS-3 TS-4 a write that exists only locally is reported until it is replicated', TIMEOUT, async () => {
   const put = (key: string) =>
     member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
   await put('first');

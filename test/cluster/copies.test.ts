@@ -1,4 +1,4 @@
-/** A data folder that was copied and runs twice: stopped on both sides, and the way out of it. */
+/** Tests a copied data folder: when both copies run, both are quarantined until one takes a new identity. */
 import assert from 'node:assert/strict';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ async function textOf(member: RunningMember, key: string): Promise<string> {
 }
 
 describe('a copied data folder', TIMEOUT, () => {
-  test('SC-5 both copies of a folder stop; a new identity continues', async () => {
+  test('SC-5 both copies of a data folder are quarantined; a new identity recovers', async () => {
     const dir = await temporaryDir();
     const running = new Set<RunningMember>();
     const start = async (name: string, machine: string, args: readonly string[] = []): Promise<RunningMember> => {
@@ -43,7 +43,8 @@ describe('a copied data folder', TIMEOUT, () => {
         filter: (path) => !path.endsWith('.sock'),
       });
 
-      // The original writes alone; the copy, which its files tell, does not before it has met the team.
+      // In isolation the original accepts writes. The copy detects from its files that it is one, and refuses until it
+      // reaches the team.
       await Promise.all([ada.stop(), cleo.stop()]);
       for (const name of ['m2', 'copy']) {
         const alone = await start(name, 'm2');
@@ -94,7 +95,7 @@ describe('a copied data folder', TIMEOUT, () => {
     }
   });
 
-  test('records of one team do not enter another', async () => {
+  test('one team’s records cannot be carried into another team', async () => {
     const dir = await temporaryDir();
     const running: RunningMember[] = [];
     try {

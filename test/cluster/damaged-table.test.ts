@@ -1,4 +1,4 @@
-/** A byte of a table turned over while a member was stopped: it starts, serves, and gets back what was lost. */
+/** Corrupts one byte of a stopped member's LevelDB table. The member must start, serve and recover the lost records. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,10 @@ const VALUE_BYTES = 400;
 const PLACES_MAX = 40;
 const pathOf = (index: number) => `/v1/buckets/b/keys/key-${index}`;
 
-/** @returns the names of all rows. */
+/**
+ * Compacts the store.
+ * @returns the keys of all rows.
+ */
 async function compact(store: string): Promise<readonly string[]> {
   const level = new ClassicLevel(store, { keyEncoding: 'hex' });
   await level.open();
@@ -33,7 +36,10 @@ const READING = `
   for (const name of JSON.parse(process.argv[2])) level.getSync(name);
 `;
 
-/** In a process of its own, without a check. @returns whether reading the rows ended it. */
+/**
+ * Reads the rows in a separate process, without checking the tables first.
+ * @returns whether that process aborted.
+ */
 function endsAReader(store: string, rows: readonly string[]): boolean {
   const { signal } = spawnSync(process.execPath, ['--input-type=module', '-e', READING, store, JSON.stringify(rows)], {
     cwd: import.meta.dirname,
@@ -42,7 +48,9 @@ function endsAReader(store: string, rows: readonly string[]): boolean {
   return signal === 'SIGABRT';
 }
 
-/** A wrong byte at the beginning of a block, where the length of its first key is. */
+/**
+ * Finds a corruption that aborts LevelDB, by changing bytes near the start of a block, where key lengths are stored.
+ */
 function spoilUntilItAborts(store: string, rows: readonly string[], data: readonly Handle[]): Buffer {
   const path = join(store, tablesOf(store)[0] ?? '');
   const bytes = readFileSync(path);
@@ -58,7 +66,7 @@ function spoilUntilItAborts(store: string, rows: readonly string[], data: readon
 
 describe('a damaged table', TIMEOUT, () => {
   test(
-    'ST-12 a member with fatal tables starts and has all records',
+    'ST-12 a member whose table would abort LevelDB starts and recovers all records',
     { skip: process.platform === 'win32' },
     async () => {
       const dir = await temporaryDir();

@@ -1,4 +1,4 @@
-/** `npm run demo`, as somebody runs it who has just met Ringleaf. */
+/** Runs `npm run demo` as a new user would. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

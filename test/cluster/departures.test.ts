@@ -1,4 +1,4 @@
-/** Leaving and being removed, with real processes: over HTTP and the command line, across restarts. */
+/** Tests leaving and removal with real processes, over HTTP and the CLI and across restarts. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -20,7 +20,7 @@ import { copyAt, writeToAll } from './team-steps.ts';
 
 const KEYS = '/v1/buckets/b/keys';
 const COUNT = 24;
-/** Of the harness's teams: each of three members keeps them all. */
+/** The partition count of the harness's teams. With three members, each holds every partition. */
 const PARTITIONS = 64;
 
 interface Listed {
@@ -70,12 +70,12 @@ async function isListed(member: RunningMember, memberId: string, status: string)
 }
 
 describe('leaving', TIMEOUT, () => {
-  test('MB-16 a leaver keeps its store aside and can return', async () => {
+  test('MB-16 a member that leaves archives its store and can rejoin', async () => {
     await withTeam(4, async (members, dir) => {
       const [first, second, third, fourth] = members as [RunningMember, RunningMember, RunningMember, RunningMember];
       await fill(first);
       const left = await cli(fourth, 'leave');
-      // On a busy machine the others need longer than the command waits, and the leaving goes on without it.
+      // On a busy machine the handoff outlasts the command, and continues in the background.
       assert.match(
         `${left.code} ${left.out}${left.err}`,
         /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n$/,
@@ -103,7 +103,7 @@ describe('leaving', TIMEOUT, () => {
     });
   });
 
-  test('MB-16 a leave waits until somebody can take over', async () => {
+  test('MB-16 leaving waits until another member can take over the data', async () => {
     await withTeam(2, async (members, dir) => {
       const [first, second] = members as [RunningMember, RunningMember];
       await second.kill();
@@ -138,7 +138,7 @@ describe('leaving', TIMEOUT, () => {
     });
   });
 
-  test('MB-112 who leaves by force is offered its records', async () => {
+  test('MB-112 after a forced leave, the records are offered for recovery', async () => {
     await withTeam(2, async (members) => {
       const [first] = members as [RunningMember];
       assert.equal((await first.ask('PUT', `${KEYS}/k`, { body: 'v' })).status, 200);
@@ -152,11 +152,11 @@ describe('leaving', TIMEOUT, () => {
     });
   });
 
-  test('MB-112 the records are offered also after a crash', async () => {
+  test('MB-112 the records are offered for recovery even after a crash', async () => {
     await withTeam(2, async (members, dir) => {
       const [first, second] = members as [RunningMember, RunningMember];
       assert.equal((await first.ask('PUT', `${KEYS}/k`, { body: 'v' })).status, 200);
-      // It closes no door, and the leaver waits for that.
+      // A stopped peer never closes its connection, which stalls the leaver's shutdown.
       second.child.kill('SIGSTOP');
       const leave = first.ask('POST', '/v1/leave', { body: '{"force":true}' }).catch(() => undefined);
       await until(
@@ -177,7 +177,7 @@ describe('leaving', TIMEOUT, () => {
 });
 
 describe('removal', TIMEOUT, () => {
-  test('MB-13 MB-15 a removed member is refused and returns as another', async () => {
+  test('MB-13 MB-15 a removed member is refused and rejoins with a new identity', async () => {
     await withTeam(3, async (members, dir) => {
       const [first, second, third] = members as [RunningMember, RunningMember, RunningMember];
       await fill(first);
@@ -234,7 +234,7 @@ describe('removal', TIMEOUT, () => {
     });
   });
 
-  test('MB-15 a member absent at the removal refuses too', async () => {
+  test('MB-15 a member that was offline during a removal also enforces it', async () => {
     await withTeam(4, async (members, dir) => {
       const [first, second, third, fourth] = members as [RunningMember, RunningMember, RunningMember, RunningMember];
       await Promise.all([third.kill(), fourth.kill()]);
@@ -257,7 +257,7 @@ describe('removal', TIMEOUT, () => {
   });
 });
 
-test('a device without its store returns by its charter file', TIMEOUT, async () => {
+test('a device that lost its store rejoins using its team.charter file', TIMEOUT, async () => {
   await withTeam(2, async (members, dir) => {
     const [founder, second] = members as [RunningMember, RunningMember];
     await fill(founder);

@@ -1,4 +1,7 @@
-/** The network doctor over real members on loopback: nobody there, a wrong address, the right one, and no member at all. */
+/**
+ * Tests the network doctor with real members on loopback: an absent peer, a wrong address, the right address, and no
+ * running member.
+ */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -62,7 +65,7 @@ async function run(...args: string[]): Promise<{ code: number; out: string }> {
 test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT, async () => {
   const known = async (): Promise<MemberInfo> =>
     ((await member(0).ask('GET', '/v1/members')).json() as MemberInfo[]).find(({ self }) => !self) ?? assert.fail();
-  // An answer that takes long says little of the other clock, and the next one more.
+  // Retry, because a slow round trip gives a poor estimate of the clock offset.
   await soon(async () => {
     const { roundTripMs, clockOffsetMs, release } = await known();
     assert.ok(roundTripMs !== null && roundTripMs >= 0 && roundTripMs < 5_000, String(roundTripMs));
@@ -81,7 +84,7 @@ test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT,
   assert.deepEqual(JSON.parse((await run('doctor', '--json', '--data-dir', member(0).dataDir)).out).verdict, 'ok');
 });
 
-test('DR-6 DR-7 only the right address by hand reaches a member', TIMEOUT, async () => {
+test('DR-6 DR-7 dialling manually reaches a member only at the right address', TIMEOUT, async () => {
   const gone = member(1);
   await gone.kill();
   await until('it is said', async () => idsOf(await doctor(member(0))).includes('nobody-reached'));
@@ -108,7 +111,7 @@ test('DR-6 DR-7 only the right address by hand reaches a member', TIMEOUT, async
   await until('the other team has heard it', async () => idsOf(await doctor(stranger)).includes('other-team'));
   assert.equal((await dial(member(0), `127.0.0.1:${portOf(member(0))}`)).outcome, 'self');
 
-  // Both come back where the other does not look: without mDNS nothing brings them together.
+  // Restart both on new ports. Without mDNS they cannot find each other.
   await member(0).stop();
   members[0] = await startMember(member(0).dataDir, 'm1', await otherPlace());
   const back = await startMember(gone.dataDir, 'm2', await otherPlace());
@@ -137,7 +140,7 @@ test('DR-6 DR-7 only the right address by hand reaches a member', TIMEOUT, async
   }
 });
 
-test('DR-8 without a member it describes the folder and exits 5', TIMEOUT, async () => {
+test('DR-8 without a running member, doctor describes the folder and exits with 5', TIMEOUT, async () => {
   const idsOn = async (dataDir: string): Promise<readonly string[]> => {
     const { code, out } = await run('doctor', '--json', '--data-dir', dataDir);
     assert.equal(code, 5);

@@ -1,4 +1,4 @@
-/** Processes that are killed, hung, stopped, started twice, and back with an empty disk. */
+/** Tests members that are killed, hung, stopped, started twice, or restarted with an empty store. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ async function withTeam(run: (members: Three, dir: string) => Promise<void>): Pr
   }
 }
 
-describe('faults of a process', TIMEOUT, () => {
+describe('process failures', TIMEOUT, () => {
   test('a killed member keeps every acknowledged write', async () => {
     const dir = await temporaryDir();
     let member = await startMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '64']);
@@ -74,7 +74,7 @@ describe('faults of a process', TIMEOUT, () => {
     });
   });
 
-  test('an emptied device returns, is refilled, and loses no writes', async () => {
+  test('a device with an empty store rejoins, is refilled and loses no writes', async () => {
     await withTeam(async (members, dir) => {
       const [first, second, third] = members;
       for (let number = 0; number < 12; number += 1) {
@@ -95,7 +95,7 @@ describe('faults of a process', TIMEOUT, () => {
         );
       }
       await allSeeAll(members);
-      // A dot used twice would make one of these two writes vanish in the merge.
+      // If a dot were reused, the merge would drop one of the two writes.
       for (let number = 0; number < 12; number += 1) {
         await writeToAll(again, `${KEYS}/kept-${number}`, { body: `new ${number}` });
         const shown = await answered(() => second.ask('GET', `${KEYS}/kept-${number}`));
@@ -111,7 +111,7 @@ describe('faults of a process', TIMEOUT, () => {
     });
   });
 
-  test('SIGTERM ends with 0, a second process with 5', async () => {
+  test('SIGTERM exits with 0; a second process on the same folder exits with 5', async () => {
     const dir = await temporaryDir();
     const member = await startMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '8']);
     try {

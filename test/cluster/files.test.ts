@@ -1,4 +1,4 @@
-/** Files larger than a value, over HTTP, in a team of two real members. */
+/** Tests files larger than the value limit over HTTP, with two real members. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
@@ -20,7 +20,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('FI-3 an upload continues at another member', async () => {
+test('FI-3 an interrupted upload resumes at another member', async () => {
   const [one, two] = members as [RunningMember, RunningMember];
   const broken = await one.ask('PUT', FILE, {
     body: BYTES.subarray(0, 3 * PART_BYTES),

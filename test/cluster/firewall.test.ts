@@ -1,4 +1,4 @@
-/** A firewall drops incoming connections, while the addresses that every computer has refuse them at once. */
+/** A firewall silently drops incoming connections, while addresses that exist on every computer refuse them at once. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -33,7 +33,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-// Each test waits for a time-out of the product.
+// Run concurrently, because each test waits for a real timeout.
 describe('behind a firewall', { concurrency: true }, () => {
   test('DR-14 joining by link names the firewall', TIMEOUT, async () => {
     const { invite } = (await inviter.ask('POST', '/v1/invites')).json();

@@ -1,7 +1,6 @@
 /**
- * A member of the team that means harm: it asks without end and reads no answer, opens streams, and
- * sends a frame a byte at a time. Real processes; the member's key and records are its own, its
- * program is not.
+ * A malicious team member sends endless requests without reading the replies, opens many streams, and sends a frame one
+ * byte at a time. It has a real member's key and records but runs its own code; its victim is a real process.
  */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -39,10 +38,10 @@ const REQUESTS = 100_000;
 const REQUESTS_A_SEND = 500;
 const STREAMS = 1_000;
 const CRUMBS = 20_000;
-/** It grows by some 150 MiB on a quiet machine, and by 195 on one whose processor is wanted by thirty others. */
+/** Memory grows by about 150 MiB on an idle machine, and by 195 MiB with thirty processes competing for the CPU. */
 const GROWTH_MAX_BYTES = 256 * 1024 * 1024;
 
-/** Its own run of libp2p, admitted to both lanes, deaf from then on. */
+/** A bare libp2p node that is admitted to both lanes and then never reads from them. */
 class Hostile {
   readonly #node: Awaited<ReturnType<typeof createLibp2p>>;
   readonly #connection: Connection;
@@ -58,7 +57,7 @@ class Hostile {
     this.#lanes = lanes;
   }
 
-  /** Connects as the member whose data folder this is. */
+  /** Connects with the identity stored in `dataDir`. */
   static async enter(dataDir: string, address: string): Promise<Hostile> {
     const { identity } = await DeviceKey.open(dataDir, answering());
     const { team, introduced } = decodeCharter(await readFile(join(dataDir, 'team.charter')));
@@ -78,7 +77,10 @@ class Hostile {
     return new Hostile(node, connection, { quorum: await open('quorum'), bulk: await open('bulk') });
   }
 
-  /** How many it could send before the other hung up. */
+  /**
+   * Sends requests.
+   * @returns how many were sent before the victim disconnected.
+   */
   async ask(requests: number): Promise<number> {
     const stream = this.#lanes.quorum;
     let sent = 0;
@@ -102,7 +104,7 @@ class Hostile {
       await Promise.all(Array.from({ length: 50 }, (_, index) => open(from + index)));
   }
 
-  /** Sends the first bytes of the largest frame that is allowed, one by one. */
+  /** Sends the start of a maximum-size frame, one byte at a time. */
   async crumble(count: number): Promise<void> {
     const stream = this.#lanes.bulk;
     stream.send(frameHeader(FRAME_BYTES));
@@ -134,7 +136,7 @@ function framed(payload: Uint8Array): Uint8Array {
   return Buffer.concat([frameHeader(payload.byteLength), payload]);
 }
 
-/** Reads of what is there, writes, and the longest lists. */
+/** A mix of reads of existing keys, writes and maximum-size listings. */
 function requestOf(id: number): Message {
   if (id % 4 === 0)
     return { kind: 'list', id, bucket: 'b', prefix: '', after: undefined, limit: 10_000, view: new Uint8Array(8) };
@@ -165,14 +167,14 @@ function objectOf(id: number): Uint8Array {
   return encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
 }
 
-/** A machine that does much else may be late: then it is asked again. */
+/** Retries on 503, since a busy machine may miss a deadline. */
 async function answered(ask: () => Promise<Answer>): Promise<Answer> {
   let answer = await ask();
   for (let tries = 1; tries < 5 && answer.status === 503; tries += 1) answer = await ask();
   return answer;
 }
 
-/** Until all is sent: who hears no answer hangs up after some seconds, and is called again. */
+/** Reconnects until all requests are sent: the victim drops an unresponsive peer after a few seconds. */
 async function flood(dataDir: string, victim: RunningMember): Promise<void> {
   for (let left = REQUESTS; left > 0;) {
     const hostile = await Hostile.enter(dataDir, victim.listen[0] ?? '');
@@ -188,7 +190,7 @@ async function metric(member: RunningMember, name: string): Promise<number> {
   return Number(line?.slice(name.length + 1) ?? 0);
 }
 
-test('SC-10 a flooding member takes only its own room', TIMEOUT, async () => {
+test('SC-10 a flooding member exhausts only its own budget', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   try {

@@ -13,7 +13,7 @@ const DISK_BYTES = 100 * 1024 * 1024;
 const NOTE = '/v1/buckets/notes/keys/plan';
 
 test(
-  'ST-142 a small disk is not filled, and a full one starts',
+  'ST-142 a member does not fill a small disk, and starts on a full one',
   { skip: process.platform === 'linux' ? false : 'needs mount namespaces' },
   async (t) => {
     const dir = await temporaryDir();
