@@ -17,6 +17,7 @@ import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
 import { NOTE_FILE } from '../../storage/index.ts';
 import { readIfThere } from '../device/data-dir.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
 /** Whoever leaves hands over first: without a note, the team has it all. */
@@ -70,13 +71,13 @@ export class SetAsideStores {
    * @throws ApiError `NOT_FOUND`, `OVERLOADED`.
    */
   async open(folder: string): Promise<StoredRecords> {
-    if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', `${folder} is no folder of records that were set aside.`);
+    if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
     const { writes } = await this.#noteIn(folder);
     const records = await openStoredRecords(join(this.#dataDir, folder), writes).catch((error: unknown) => {
       const isInUse = error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED';
-      throw isInUse ? new ApiError('OVERLOADED', 'These records are being read already.') : error;
+      throw isInUse ? new ApiError('OVERLOADED', t.phrase('archiveInUse')) : error;
     });
-    if (records === undefined) throw new ApiError('NOT_FOUND', `There are no records in ${folder}.`);
+    if (records === undefined) throw new ApiError('NOT_FOUND', t.phrase('archiveEmpty', { folder }));
     return records;
   }
 

@@ -17,6 +17,7 @@ import { keyLine, settingsLine } from './backup-line.ts';
 import { ASKED_BUCKET } from '../records/everywhere.ts';
 import { everyKey, mustBeWhole } from '../engine/every-key.ts';
 import { executeHearingAll, executePatiently } from '../engine/backoff.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface ExportLine {
   /** With its line feed. */
@@ -132,7 +133,7 @@ async function* keyLines(
       else
         throw new ApiError(
           'QUORUM_UNREACHABLE',
-          `A part of the file "${key}" is on none of the devices that can be reached now.`,
+          t.phrase('exportLacksPart', { key }),
           NOWHERE,
         );
     }

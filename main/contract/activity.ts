@@ -1,9 +1,8 @@
-/** Recent events, in the contract's words. */
 import type { MemberStatus } from './team.ts';
 
-/** Something that happened, as this device saw it. */
+/** An event as this device observed it. */
 export type ActivityFact =
-  /** `by` wrote the latest of what is there now, at `writtenAt` (ISO 8601, by its clock). `byItself`: its device merged it, and nobody chose. */
+  /** `by` wrote the newest sibling at `writtenAt` (ISO 8601, by its clock). `byItself` marks an automatic merge. */
   | {
       readonly kind: 'put' | 'delete' | 'conflict' | 'resolved';
       readonly bucket: string;
@@ -12,32 +11,32 @@ export type ActivityFact =
       readonly writtenAt: string;
       readonly byItself?: true;
     }
-  /** A member is down, or alive again. */
+  /** A member went offline or came back. */
   | { readonly kind: 'away' | 'back'; readonly member: string }
-  /** A member's place in the team changed. */
+  /** A member's membership status changed. */
   | { readonly kind: 'status'; readonly member: string; readonly status: MemberStatus }
-  /** Hints handed to a member; keys mended with it; keys fetched from it or handed over to it. */
+  /** Keys exchanged with a member by hinted handoff, repair or partition transfer. */
   | { readonly kind: 'hints' | 'repair' | 'transfer'; readonly member: string; readonly keys: number }
-  /** Keys that others keep now were let go here; records were found damaged on this disk; damaged ones were written anew; deletions that everybody agreed on were forgotten. */
+  /** Keys dropped after a transfer, found corrupt, repaired after corruption, or collected as tombstones. */
   | { readonly kind: 'dropped' | 'damaged' | 'mended' | 'reaped'; readonly keys: number }
-  /** The disk refused. */
+  /** The disk rejected a write. */
   | { readonly kind: 'trouble'; readonly message: string };
 
 export type ActivityEntry = ActivityFact & {
   readonly id: number;
-  /** Rises whenever an entry comes or grows. */
+  /** Increases whenever an entry is added or updated. */
   readonly revision: number;
   /** First and last time, ISO 8601, by this device's clock. */
   readonly since: string;
   readonly at: string;
-  /** How many alike, close in time, this entry stands for. */
+  /** The number of similar, consecutive events grouped in this entry. */
   readonly count: number;
 };
 
 export interface ActivityPage {
-  /** ISO 8601: nothing before is known. It changes with each start of the member. */
+  /** When the log began (ISO 8601). Changes each time the member starts. */
   readonly since: string;
-  /** Hand back as `after`. */
+  /** Pass as `after` to get only newer entries. */
   readonly latest: number;
   /** Latest first. */
   readonly entries: readonly ActivityEntry[];

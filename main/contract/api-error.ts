@@ -1,4 +1,4 @@
-/** Failures as clients see them: a stable code, a sentence, an HTTP status. Never a stack trace. */
+/** Errors as clients see them: a stable code, a message and an HTTP status, but never a stack trace. */
 import type { ApiErrorBody, ErrorCode } from './index.ts';
 import type { Phrase } from './phrase.ts';
 
@@ -56,10 +56,12 @@ export function statusOf(code: ErrorCode): number {
 /** The `STORE_READ_ONLY` message without the path of the file that failed. */
 export const DISK_REFUSES_WRITES = 'the disk refuses writes';
 
-/** How the store and the system name a disk that takes no writes. */
+/** Error codes with which the store and the operating system reject a write. */
 const DISK_REFUSES: readonly unknown[] = ['STORE_READ_ONLY', 'ENOSPC', 'EDQUOT', 'EROFS'];
 
-/** Whatever a call writes, a disk may refuse it: that is no fault inside this member. */
+/**
+ * Converts a disk's write error to `STORE_READ_ONLY`, so that it is not reported as a bug. Other errors pass through.
+ */
 export function expectedOf(error: unknown): unknown {
   if (
     error instanceof ApiError ||
@@ -74,12 +76,8 @@ export function expectedOf(error: unknown): unknown {
   );
 }
 
-/** The body that a client gets for any failure: the details of an unexpected one stay inside. */
+/** The error as sent to a client. Details of unexpected errors are withheld. */
 export function errorBody(error: unknown): ApiErrorBody {
   if (error instanceof ApiError) return { code: error.code, message: error.message, ...error.facts };
   return { code: 'INTERNAL', message: 'Something went wrong inside this member; its log says what.' };
-}
-
-export function noTeam(): ApiError {
-  return new ApiError('NO_TEAM', 'This device is in no team yet: create one, or join with an invite.');
 }

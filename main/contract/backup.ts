@@ -2,72 +2,82 @@
 import type { ApiErrorBody } from './error-code.ts';
 
 export interface BackupCalls {
-  /** Begins an export of a bucket, or of all; it is forgotten when nothing is asked of it for a minute. With `format`, the records of the bucket as a spreadsheet, or with `keys` these alone, in this order. With `reachable`, a backup has what can be read now, however few devices are there. */
+  /**
+   * Starts an export of one bucket or of all. It expires after a minute without calls.
+   * - `format` exports the bucket's records as a spreadsheet; `keys` selects and orders them.
+   * - `reachable` backs up whatever can be read now, however few devices are online.
+   */
   startExport: (params: {
     readonly bucket?: string;
     readonly format?: 'csv' | 'xlsx';
     readonly keys?: readonly string[];
     readonly reachable?: boolean;
   }) => { readonly transferId: string };
-  /** The next piece of the file, of half a second's work at most. What cannot be read ends the export. */
+  /** Returns the next chunk after at most half a second of work. A read failure ends the export. */
   nextExport: (params: { readonly transferId: string }) => ExportPart;
   stopExport: (params: { readonly transferId: string }) => Record<string, never>;
-  /** With `bringBack`, what was replaced since the export is written again, over what is there now. With `from`, the records of a store that was set aside: no bytes are handed on. */
+  /**
+   * Starts an import.
+   * - `bringBack` overwrites values that were replaced since the export.
+   * - `from` imports an archived store, so no bytes are sent.
+   */
   startImport: (params: { readonly dryRun: boolean; readonly bringBack?: boolean; readonly from?: string }) => {
     readonly transferId: string;
   };
-  /** Hands on the next bytes of the file, in base64, or none; answers within a second, how far it is. */
+  /** Sends the next chunk in base64, or only polls. Returns the progress within a second. */
   feedImport: (params: {
     readonly transferId: string;
     readonly bytes?: string;
     readonly isLast?: boolean;
   }) => ImportPart;
-  /** Takes no more lines. What is written stays, and is counted. */
+  /** Stops the import. Lines already written are kept and counted. */
   stopImport: (params: { readonly transferId: string }) => ImportReport;
 }
 
 export interface ImportReport {
   readonly dryRun: boolean;
   readonly lines: number;
-  /** Siblings written (with `dryRun`: that would be). */
+  /** Siblings written, or that a dry run would write. */
   readonly written: number;
   /** Siblings that the team has already. */
   readonly present: number;
-  /** Siblings that were replaced since the export: left out. */
+  /** Siblings skipped because they were replaced since the export. */
   readonly superseded: number;
-  /** Siblings that were replaced since the export and written again (with `dryRun`: that would be). Present where that was asked for. */
+  /** Replaced siblings that were written again, or that a dry run would write. Present with `bringBack`. */
   readonly broughtBack?: number;
-  /** Siblings whose value was changed in the file, of a bucket where the latest write counts: not written, and told in `failed`. */
+  /**
+   * Siblings of a last-write-wins bucket whose value was edited in the file. They are skipped and listed in `failed`.
+   */
   readonly changed: number;
-  /** Buckets whose settings were taken; buckets that have settings of their own and keep them. */
+  /** Buckets whose settings were imported, and buckets that kept their existing settings. */
   readonly settings: { readonly written: number; readonly kept: number };
-  /** Lines that were not, or not wholly, imported; the first 100 of them. */
+  /** The first 100 lines that failed completely or in part. */
   readonly failed: readonly { readonly line: number; readonly error: ApiErrorBody }[];
   readonly failures: number;
-  /** Devices that are away, and so many that they may have acknowledged writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
 }
 
 export interface ExportPart {
-  /** A piece of the file, cut anywhere. */
+  /** The next chunk of the file. It may end in the middle of a line. */
   readonly text: string;
-  /** `text` is bytes in base64, as of a workbook. */
+  /** `text` is base64, as for a workbook. */
   readonly isBase64?: true;
-  /** Keys in the file so far, deleted ones too. */
+  /** Keys exported so far, including deleted ones. */
   readonly keys: number;
   readonly isDone: boolean;
-  /** Too few devices are there to be sure that the file has the latest. */
+  /** Too few devices are online to be sure that the export is current. */
   readonly maybeStale?: true;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
-  /** Files whose contents are on none of the devices that can be reached: the backup names them, and has no contents for them. */
+  /** The number of files that are exported without contents, because no reachable device has their parts. */
   readonly withoutContents?: number;
 }
 
 export interface ImportPart {
-  /** So far. */
+  /** The counts so far. */
   readonly report: ImportReport;
-  /** False: bytes that were handed on still wait. Ask again without any. */
+  /** False while the buffer is full. Poll without bytes until it is true. */
   readonly hasRoom: boolean;
   readonly isDone: boolean;
 }

@@ -1,28 +1,30 @@
 /** This device's names, key and phones. */
 
 export interface DeviceCalls {
-  /** Calls this device, or who works at it, otherwise from now on; `null`: nobody. Others hear of it as of a change of address. */
+  /** Sets the name of this device or of its user; `null` clears the user. Peers learn the change by gossip. */
   rename: (params: { readonly name?: string; readonly person?: string | null }) => {
     readonly name: string;
     readonly person: string | null;
   };
-  /** Encrypts the file of this device's key by a passphrase from now on; `null`: no longer. */
+  /** Encrypts or decrypts the file that holds this device's key. */
   protectKey: (params: KeyChoice) => AccessInfo;
   /** Phones that may use this device's window. */
   phones: (params: Record<string, never>) => Phones;
-  /** Lets one phone in, by a code that is used once within ten minutes. `host`: the address of this computer that it uses. */
+  /**
+   * Creates a single-use code, valid for ten minutes, that admits one phone. `host` is the local address to listen on.
+   */
   addPhone: (params: { readonly name: string; readonly host?: string }) => NewPhone;
-  /** Takes its key back, at once. */
+  /** Revokes the phone's key immediately. */
   removePhone: (params: { readonly phoneId: string }) => Phones;
 }
 
-/** How programs on this computer reach the member, and how its key is kept. Paths, never what is in them. */
+/** How local programs reach the member, and how its key is stored. Contains paths, never secrets. */
 export interface AccessInfo {
-  /** HTTP over TCP; `null` = not served. */
+  /** `null` if HTTP is not served over TCP. */
   readonly http: { readonly address: string; readonly tokenFile: string } | null;
   /**
-   * `mode`: who may open the file, as three octal digits, looked at now; `null` where the system has none (Windows).
-   * `isProtected`: it is encrypted; `protectedBy`: by what.
+   * `mode` is the file's current permissions as three octal digits, or `null` on Windows. `isProtected` means
+   * encrypted.
    */
   readonly key: {
     readonly file: string;
@@ -32,35 +34,35 @@ export interface AccessInfo {
   };
 }
 
-/** The new protection of the key's file: this passphrase, none (`null`), or this computer's keychain. */
+/** How to protect the key file: with a passphrase, with the system keychain, or not at all (`null`). */
 export type KeyChoice = { readonly passphrase: string | null } | { readonly keychain: true };
 
-/** Phones in the same network that may use this member's window, each by a key of its own. */
+/** A phone on the local network that may use this member's window. Each phone has its own key. */
 export interface PhoneInfo {
   readonly phoneId: string;
   readonly name: string;
-  /** ISO 8601, as all times here. */
+  /** ISO 8601, like all times in this type. */
   readonly madeAt: string;
-  /** When it was last there; `null`: its code has not been scanned. */
+  /** When the phone was last connected; `null` until its code is scanned. */
   readonly seenAt: string | null;
   readonly isHere: boolean;
-  /** Until then it may come in without having been there; for a code, until then it can be scanned. */
+  /** When the key expires if it stays unused. Before the code is scanned, when the code expires. */
   readonly expiresAt: string;
 }
 
 export interface Phones {
-  /** Where phones come in; `null`: nothing listens for them. */
+  /** The URL of the phone server; `null` if it is not running. */
   readonly address: string | null;
-  /** Why nothing listens though there are phones; `null`: all is as it should be. */
+  /** Why phones cannot connect; `null` if they can. */
   readonly trouble: string | null;
-  /** Addresses of this computer at which a phone may find it, the likeliest first. */
+  /** Local addresses that a phone may be able to reach, most likely first. */
   readonly hosts: readonly string[];
   readonly phones: readonly PhoneInfo[];
 }
 
 export interface NewPhone {
   readonly phoneId: string;
-  /** For the phone's browser. It lets one phone in, once. */
+  /** A single-use URL for the phone's browser. */
   readonly url: string;
   readonly expiresAt: string;
 }
@@ -69,8 +71,8 @@ export interface PhoneDesk {
   list(): Phones;
   /** @param init `host`: one of `hosts`. @throws ApiError `NO_TEAM`, `BAD_REQUEST`, `OVERLOADED`. */
   add(init: { readonly name: string; readonly host?: string }): Promise<NewPhone>;
-  /** It is out when this returns, also with a page open. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
+  /** Revokes the key and closes the phone's open pages. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
   remove(phoneId: string): Promise<Phones>;
-  /** Calls back when a phone was added, came, went or was removed; returns how to stop listening. */
+  /** Subscribes to phones being added, removed, connected or disconnected. Returns a function that unsubscribes. */
   onChange(handler: () => void): () => void;
 }

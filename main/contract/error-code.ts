@@ -1,4 +1,4 @@
-/** Why a call was not carried out, in codes that stay. */
+/** Stable codes for the failures of calls. */
 import type { Phrase } from './phrase.ts';
 
 export type ErrorCode =
@@ -34,15 +34,15 @@ export interface ApiErrorBody {
   readonly message: string;
   /** The message for translation. Only the window's socket carries it. */
   readonly phrase?: Phrase;
-  /** `QUORUM_UNREACHABLE`: what was asked for, what answered, what is on disk somewhere. */
+  /** With `QUORUM_UNREACHABLE`: the replies required, the replies received, and the copies on disk. */
   readonly needed?: number;
   readonly acks?: number;
   readonly durable?: number;
-  /** `QUORUM_UNREACHABLE` of a read: member ids of owners that did not answer. They may have the key. */
+  /** With `QUORUM_UNREACHABLE` on a read: ids of the owners that did not reply and may have the key. */
   readonly silent?: readonly string[];
-  /** `NOT_FOUND` as far as the devices can tell that are there; `away` may have it. */
+  /** With `NOT_FOUND`: the key is missing on the reachable devices, but those in `away` may have it. */
   readonly maybeStale?: true;
   readonly away?: readonly string[];
-  /** `NOT_FOUND` of a deleted key: covers the deletions, hand it back to write the key again. */
+  /** With `NOT_FOUND` for a deleted key: the context of the deletion, for writing the key again. */
   readonly context?: string;
 }

@@ -2,12 +2,12 @@
 import type { KeyName, TextReading, WriteOptions, WriteResult } from './records.ts';
 
 export interface FileCalls {
-  /** Begins an upload, or goes on with it: what is there of the file that `uploadId` names under this key. */
+  /** Returns the total size of a bucket's files, and its quota. */
   folderFiles: (params: { readonly bucket: string }) => FolderFiles;
-  /** Bounds the bytes of files that a bucket may have. */
+  /** Sets a bucket's quota for files. */
   limitFiles: (params: { readonly bucket: string; readonly bytesMax: number | null }) => FolderFiles;
   beginFile: (params: KeyName & { readonly uploadId: string; readonly size: number }) => FileBegun;
-  /** One part, in any order and several at a time. */
+  /** Uploads one part. Parts may be sent concurrently and in any order. */
   putPart: (
     params: KeyName & {
       readonly uploadId: string;
@@ -18,7 +18,7 @@ export interface FileCalls {
       readonly fallback?: boolean;
     },
   ) => { readonly hash: string };
-  /** Puts the file under its key, once all parts are there: as `put`. `hashes`: of each part. */
+  /** Finishes an upload by writing the file under its key, like `put`. `hashes` has one hash per part. */
   putFile: (
     params: KeyName &
       WriteOptions & {
@@ -30,7 +30,9 @@ export interface FileCalls {
         readonly context?: string;
       },
   ) => WriteResult;
-  /** Bytes of a version that is a file, from `offset` to the end of a part, or `length` of them. `text`: what they say, if `asText` asks and they are one. */
+  /**
+   * Reads from `offset` to the end of that part, at most `length` bytes. `asText` also decodes them if they are text.
+   */
   readFile: (
     params: KeyName & {
       readonly dot: string;
@@ -39,24 +41,23 @@ export interface FileCalls {
       readonly asText?: boolean;
     },
   ) => { readonly bytes: string; readonly text?: TextReading };
-  /** Where a browser gets a version by itself, without a token: relative to the page, for half a day. */
+  /** Creates a download link that needs no token. It is relative to the page and expires after 12 hours without use. */
   linkFile: (params: KeyName & { readonly dot: string }) => { readonly path: string };
 }
 
 export interface FileBegun {
-  /** For its parts, and to put it. */
+  /** Pass to `putPart` and `putFile`. */
   readonly fileId: string;
   /** Size of each part but the last. */
   readonly partBytes: number;
-  /** Parts that are there, with their SHA-256 in base64url: those need not be sent. */
+  /** Parts that are already stored and need not be sent, with their SHA-256 in base64url. */
   readonly parts: readonly { readonly index: number; readonly hash: string }[];
 }
 
-/** Files of a bucket. */
 export interface FolderFiles {
   readonly bucket: string;
-  /** Of the files that are there now: neither earlier versions nor values of up to 1 MiB. */
+  /** Total size of the current files. Earlier versions and values of up to 1 MiB do not count. */
   readonly bytes: number;
-  /** More are refused; `null`: there is no bound. */
+  /** The quota; `null` if there is none. */
   readonly bytesMax: number | null;
 }

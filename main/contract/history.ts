@@ -3,16 +3,16 @@ import type { ApiErrorBody } from './error-code.ts';
 import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, RecordCalls } from './records.ts';
 
 export interface HistoryCalls {
-  /** Also of a deleted key. `r`: as of a read. */
+  /** Lists a key's earlier versions, even if the key is deleted. */
   history: (params: KeyName & Pick<ReadOptions, 'r' | 'timeoutMs'> & { readonly withOlder?: boolean }) => HistoryResult;
-  /** Writes what the bucket held at that time (ISO 8601) over what it holds now. */
+  /** Overwrites the bucket with its state at the time `at` (ISO 8601). */
   restoreBucket: (params: {
     readonly bucket: string;
     readonly at: string;
     readonly prefix?: string;
     readonly dryRun?: boolean;
   }) => RestoreReport;
-  /** The same in steps: the next keys of the bucket, or `only` these. */
+  /** Like `restoreBucket`, but for one page of keys, or for the keys in `only`. */
   restorePart: (params: {
     readonly bucket: string;
     readonly at: string;
@@ -20,7 +20,7 @@ export interface HistoryCalls {
     readonly after?: string;
     readonly only?: readonly string[];
   }) => RestorePart;
-  /** Writes again what was there before. Answers the keys that stay, because somebody has written to them since. */
+  /** Reverts a restore. Returns the keys that were skipped because they have been written since. */
   undoRestore: (params: { readonly bucket: string; readonly restored: readonly RestoredKey[] }) => {
     readonly left: readonly string[];
   };
@@ -49,19 +49,19 @@ export interface HistoryCalls {
 }
 
 export interface HistoryResult {
-  /** Covers the current siblings: put an old value with it, and it replaces them. */
+  /** Covers the current siblings, so a `put` with this context replaces them. */
   readonly context: string;
   /** Retained earlier versions, newest first; the current siblings are not among them. */
   readonly versions: readonly Sibling[];
   readonly replies: readonly Reply[];
-  /** Present when there may be more: replicas that did not answer, or more than an answer holds. */
+  /** Present if the list may be incomplete: some replicas did not reply, or the result was truncated. */
   readonly partial?: { readonly silent: readonly string[]; readonly cut: boolean };
-  /** What the current version has replaced is on devices that did not answer: the newest one here may be older than that. */
+  /** The current version's direct predecessor is only on devices that did not reply. */
   readonly gap?: true;
-  /** As of a read. */
+  /** Same meaning as in `ReadResult`. */
   readonly maybeStale?: true;
   readonly away?: readonly string[];
-  /** The versions from which a member merged the current one without asking anybody. `context` covers them, and not the merge. */
+  /** The inputs of the automatic merge that produced the current version. `context` covers them, but not the merge. */
   readonly merge?: {
     readonly versions: readonly Sibling[];
     readonly base: Sibling;
@@ -73,52 +73,55 @@ export interface HistoryResult {
 export interface RestoreReport {
   readonly dryRun: boolean;
   readonly at: string;
-  /** Keys written (with `dryRun`: that would be), deletions included. */
+  /** Keys written or deleted, or that a dry run would change. */
   readonly restored: number;
   readonly unchanged: number;
-  /** Keys whose state then is no longer kept: left as they are; the first 1,000 of them. */
+  /**
+   * The first 1,000 keys that were skipped because their history does not reach back far enough. `unknowns` counts all.
+   */
   readonly unknown: readonly string[];
-  /** All of them. */
   readonly unknowns: number;
-  /** Going back to this time takes back what was written. Absent where nothing was. */
+  /** Restoring to this time undoes this restore. Absent if nothing was written. */
   readonly undoAt?: string;
-  /** Keys that it does not take back, because they were dated later or deleted; the first 1,000 of them. */
+  /**
+   * The first 1,000 keys that `undoAt` does not revert, because they were dated later or deleted. `undoneApart` counts
+   * all.
+   */
   readonly undoApart?: readonly UndoneApart[];
-  /** All of them. */
   readonly undoneApart?: number;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
 }
 
 export interface UndoneApart {
   readonly key: string;
-  /** The dot of what was there before; `null`: it was deleted. */
+  /** The dot of the version before the restore; `null` if the key was deleted. */
   readonly version: string | null;
 }
 
-/** A key that went back, and what takes that back. */
+/** A restored key, with the data needed to undo the restore. */
 export interface RestoredKey {
   readonly key: string;
-  /** `earlier`: to another value. `back`: it was deleted. `deleted`: it did not exist then. */
+  /** `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because it did not exist then. */
   readonly becomes: 'earlier' | 'back' | 'deleted';
-  /** Covers what is there since. */
+  /** Covers the version that the restore wrote. */
   readonly context: string;
-  /** The dot of what was there before. */
+  /** The dot of the version before the restore. */
   readonly was: string;
-  /** The dot of the version that is brought back; absent where there was none. */
+  /** The dot of the restored version, if there was one. */
   readonly then?: string;
 }
 
 export interface RestorePart {
   readonly changed: readonly RestoredKey[];
   readonly unchanged: number;
-  /** Keys whose state then is no longer kept: left as they are. */
+  /** Keys that were skipped because their history does not reach back far enough. */
   readonly unknown: readonly string[];
-  /** Why it broke off after it had changed some: the same call again goes on. */
+  /** The error that interrupted the call after some keys had changed. Repeat the call to continue. */
   readonly fault?: ApiErrorBody;
-  /** Hand back as `after`. Absent at the end, and where it broke off. */
+  /** Pass as `after` to continue. Absent at the end and after an error. */
   readonly next?: string;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
 }
 

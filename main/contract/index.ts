@@ -1,6 +1,6 @@
 /**
- * What a member offers, once: the window (MessagePort), the browser (WebSocket), HTTP and the CLI
- * all speak these calls. Everything is JSON. Errors are `ApiError`s with a stable code.
+ * The member's API, shared by the desktop window (MessagePort), the browser (WebSocket), HTTP and the command line.
+ * Everything is JSON. Errors are `ApiError`s with a stable code.
  */
 import type { BackupCalls } from './backup.ts';
 import type { DeviceCalls } from './device.ts';
@@ -43,7 +43,7 @@ export type Calls = RecordCalls &
   DeviceCalls &
   StatusCalls;
 
-/** Pushed to whoever watches. */
+/** An event that the member pushes to its clients. */
 export type ApiEvent =
   | {
       readonly type: 'put' | 'delete' | 'conflict' | 'resolved';
@@ -51,7 +51,7 @@ export type ApiEvent =
       readonly key: string;
       readonly context: string;
     }
-  /** A write made here gained a copy after it was answered. Each of `copies` has the write `dot`, or one that replaced it. */
+  /** A local write gained a copy after it was acknowledged. Each of `copies` holds the write `dot` or a successor. */
   | {
       readonly type: 'copies';
       readonly bucket: string;
@@ -61,27 +61,29 @@ export type ApiEvent =
       readonly copies: readonly CopyInfo[];
       readonly needed: number;
     }
-  /** The others who merge this key now; `by` is empty when nobody does. */
+  /** The set of other members who are merging this key changed. */
   | ({ readonly type: 'merging' } & MergingKey)
-  /** Somebody types in a key that this client has said it has open; `null`: that window has closed it. */
+  /**
+   * Another window is typing in a key that this client has open. `unsaved` is `null` when that window closes the key.
+   */
   | ({ readonly type: 'typing'; readonly bucket: string; readonly unsaved: Unsaved | null } & Omit<
       TypingWindow,
       'unsaved'
     >)
-  /** Somebody joined, left, went away or came back. */
+  /** A member joined, left, went offline or came back. */
   | { readonly type: 'members' }
-  /** A phone was added, came, went or was removed. */
+  /** A phone was added, removed, connected or disconnected. */
   | { readonly type: 'phones' }
-  /** There is news to ask `activity` for; at most twice a second. */
+  /** The `activity` call has new entries. Sent at most twice a second. */
   | { readonly type: 'activity' }
-  /** This device now is in a team, or is no more. */
+  /** This device entered or left a team. */
   | { readonly type: 'team' }
-  /** There is news to ask `door` for: somebody wants to be let in, or no more; it was opened or closed. */
+  /** The result of the `door` call changed: pairing started or stopped, or a request arrived or ended. */
   | { readonly type: 'door' }
-  /** Over a MessagePort: this client did not keep up, and was not told of everything. What it shows is to be asked for again. */
+  /** MessagePort only: the client fell behind and events were dropped. It must reload what it shows. */
   | { readonly type: 'missed' };
 
-/** A key changed, as somebody may watch it. */
+/** An event that reports a changed key. */
 export type ChangeEvent = Extract<ApiEvent, { readonly type: 'put' | 'delete' | 'conflict' | 'resolved' }>;
 
 export type CallName = keyof Calls;
@@ -90,13 +92,13 @@ export type Params<C extends CallName> = Parameters<Calls[C]>[0];
 
 export type Result<C extends CallName> = ReturnType<Calls[C]>;
 
-/** The same calls, as a client holds them. */
+/** The calls as a client makes them. */
 export type Api = { readonly [C in CallName]: (params: Params<C>) => Promise<Result<C>> };
 
 /** Frames over a MessagePort or a WebSocket (JSON text). Every connected client gets every event. */
 export type ClientFrame =
   | { readonly id: number; readonly call: CallName; readonly params: unknown }
-  /** Over a MessagePort: how many events this client has taken, in all. Said every 64. */
+  /** MessagePort only: the total number of events that the client has processed. Sent after every 64 events. */
   | { readonly taken: number };
 
 export type ServerFrame =

@@ -4,7 +4,7 @@ import type { TypingWindow, Unsaved } from './typing.ts';
 
 export interface RecordCalls {
   get: (params: KeyName & ReadOptions) => ReadResult;
-  /** Without `context` it never overwrites: it adds a sibling. */
+  /** Without `context`, adds a sibling instead of overwriting. */
   put: (
     params: KeyName &
       WriteOptions & {
@@ -15,7 +15,7 @@ export interface RecordCalls {
       },
   ) => WriteResult;
   delete: (params: KeyName & WriteOptions & { readonly context: string }) => WriteResult;
-  /** With `deleted`, also keys of which only deletions are left. With `here`, a bucket that is whole on this device is listed from it alone. */
+  /** `deleted` includes deleted keys. `here` lists from the local store if it holds the whole bucket. */
   keys: (params: {
     readonly bucket: string;
     readonly prefix?: string;
@@ -24,7 +24,7 @@ export interface RecordCalls {
     readonly deleted?: boolean;
     readonly here?: boolean;
   }) => KeyPage;
-  /** Like `keys`, with the values of the records. With `only`, these records alone, as they are now. */
+  /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */
   rows: (params: {
     readonly bucket: string;
     readonly prefix?: string;
@@ -32,26 +32,32 @@ export interface RecordCalls {
     readonly limit?: number;
     readonly only?: readonly string[];
   }) => RecordPage;
-  /** One line of each record for lists, as far as this device can tell. */
+  /** Returns a one-line preview of each record, as far as this device knows it. */
   summaries: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly summaries: readonly Summary[];
   };
-  /** The copies of each record, in numbers, for lists. */
+  /** Counts the copies of each record. */
   copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly copies: readonly KeyCopies[];
   };
   placement: (params: KeyName) => Placement;
   conflicts: (params: { readonly bucket?: string; readonly after?: string; readonly limit?: number }) => ConflictPage;
-  /** Merges the versions of a key now, if its bucket says so and they do not touch each other. Answers whether one is left. */
+  /**
+   * Merges a key's siblings now, if the bucket allows it and they do not overlap. `isOne` is true if one version
+   * remains.
+   */
   mergeItself: (params: KeyName) => { readonly isOne: boolean };
-  /** All keys that others merge now. */
+  /** Lists the keys that other members are merging. */
   merging: (params: Record<string, never>) => readonly MergingKey[];
-  /** This window merges the key now, or no more; says who else does. What is not said again is forgotten after 35 s. */
+  /**
+   * Announces that this window starts or stops merging a key, and returns who else is merging it. Expires after 35 s
+   * unless repeated.
+   */
   sayMerging: (params: KeyName & { readonly isOn: boolean }) => MergingKey;
   /**
-   * This client has the key open in `window`, and has typed `unsaved` there; `null`: it has closed it. Answers who else has it
-   * open, of whom events tell from then on. What is not said again is forgotten after 25 s. With `''` for the key it has all keys
-   * of the bucket open.
+   * Publishes the unsaved text of a key that is open in `window`; `null` closes the key. Returns the other windows that
+   * have it open, and subscribes to their `typing` events. Expires after 25 s unless repeated. The key `''` means all
+   * keys of the bucket.
    */
   sayTyping: (
     params: KeyName & { readonly window: string; readonly unsaved: Unsaved | null },
@@ -59,15 +65,15 @@ export interface RecordCalls {
   buckets: (params: Record<string, never>) => BucketPage;
   getBucket: (params: { readonly bucket: string }) => BucketInfo;
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
-  /** Before a window's first write to a bucket: one that is new gets a copy on every device, and merges by itself. */
+  /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
   beginBucket: (params: { readonly bucket: string }) => BucketInfo;
-  /** Buckets that people made in a window, and that it lists though nothing may be in them. */
+  /** Lists the buckets created in a window, which are shown even when empty. */
   madeFolders: (params: Record<string, never>) => { readonly folders: readonly string[] };
-  /** Makes one of them, or with `isKept: false` lists it only while something is in it. */
+  /** Adds a bucket to `madeFolders`, or removes it with `isKept: false`. */
   keepFolder: (params: { readonly bucket: string; readonly isKept: boolean }) => Record<string, never>;
-  /** Buckets that the team could keep on every device, and was not asked about yet; `null`: none. */
+  /** Offers to replicate buckets to every device. `null` if there are none, or if the team has already decided. */
   everywhere: (params: Record<string, never>) => EverywhereOffer | null;
-  /** The answer, for the whole team. `isWanted`: every folder gets a copy on every device. */
+  /** Accepts or declines that offer for the whole team. */
   answerEverywhere: (params: { readonly isWanted: boolean }) => Record<string, never>;
   /** Changes fields of a JSON record. */
   patch: (
@@ -88,11 +94,11 @@ export interface KeyName {
 export type Encoding = 'utf8' | 'base64';
 
 export interface Sibling {
-  /** `null` = deleted. */
+  /** `null` for a deletion. */
   readonly value: string | null;
   readonly encoding: Encoding;
   readonly contentType: string;
-  /** Present where the value is text in another encoding than UTF-8, or in a damaged one: `value` has its bytes, this its words. */
+  /** The decoded text, if the value is text but not valid UTF-8. `value` then holds the raw bytes. */
   readonly text?: TextReading;
   readonly deleted: boolean;
   /** `actor:counter`. */
@@ -100,22 +106,25 @@ export interface Sibling {
   /** Member id. */
   readonly writtenBy: string;
   readonly writtenByName: string;
-  /** The person at that device, as it says now; `null`: it does not, or is not known here. */
+  /** The writing device's current user name; `null` if unset or unknown. */
   readonly writtenByPerson: string | null;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
-  /** `merged`: by a member, which asked nobody. `apart`: such a merge was taken back, and waits for people. */
+  /** `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand. */
   readonly origin?: 'merged' | 'apart';
-  /** Present where the version is a file: `value` and `contentType` are those of its record, which put under any key is the same file. */
+  /**
+   * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the
+   * file.
+   */
   readonly file?: FileInfo;
 }
 
 export interface TextReading {
-  /** Without its mark. */
+  /** Without a byte order mark. */
   readonly value: string;
-  /** The name by the WHATWG: `utf-16le`, `windows-1252`. */
+  /** A WHATWG encoding name, such as `utf-16le` or `windows-1252`. */
   readonly charset: string;
-  /** Neither a mark nor the content type says it. */
+  /** True if neither a byte order mark nor the content type names the charset. */
   readonly isGuess: boolean;
 }
 
@@ -137,25 +146,27 @@ export interface ReadOptions {
   readonly r?: number | QuorumWord;
   readonly sloppy?: boolean;
   readonly timeoutMs?: number;
-  /** Answers at once with this device's copy, if it holds a value. Others may have a later one: read again without it. */
+  /**
+   * Returns the local copy immediately if it holds a value. The value may be stale, so read again without this option.
+   */
   readonly here?: boolean;
 }
 
 export interface ReadResult {
   /** Covers exactly `siblings`. Empty when nothing was ever written. */
   readonly context: string;
-  /** Deletions included. Empty = never written; all deleted = not found. */
+  /** Includes deletions. Empty if the key was never written; only deletions means "not found". */
   readonly siblings: readonly Sibling[];
   /** Newest retained version that all siblings descend from. */
   readonly base?: Sibling;
-  /** They, or some of them, have a later one in common. By `base` alone, a change that was put back looks like none. */
+  /** Some siblings share a later ancestor than `base`. Compared with `base`, a reverted change looks like no change. */
   readonly baseIsOld?: true;
   readonly replies: readonly Reply[];
   readonly needed: number;
   readonly acks: number;
-  /** Too few owners of the key could be asked: others may have a later write. `X-Maybe-Stale: true` over HTTP. */
+  /** Too few owners replied, so a newer write may exist. Sent as `X-Maybe-Stale: true` over HTTP. */
   readonly maybeStale?: true;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
 }
 
@@ -164,8 +175,8 @@ export interface WriteOptions {
   readonly sloppy?: boolean;
   readonly timeoutMs?: number;
   /**
-   * 1 to 64 letters, digits, `-` or `_`, random: the same for every retry of one write, which then
-   * makes one sibling, and for no other write. `Idempotency-Key` over HTTP.
+   * A random id of 1 to 64 letters, digits, `-` or `_`. Retries with the same id create only one sibling; never reuse
+   * it for another write. Sent as `Idempotency-Key` over HTTP.
    */
   readonly writeId?: string;
   /** If no quorum answers, repeat the write with `w: 'any'` under the same write id. */
@@ -179,7 +190,10 @@ export interface WriteResult {
   readonly copies: readonly CopyInfo[];
   /** Siblings of the key after this write, as its coordinator saw it. */
   readonly siblings: number;
-  /** True when `w=any` was asked and no primary but this device holds it, or a part of the file has too few copies: HTTP 202. */
+  /**
+   * True if a `w=any` write reached no other primary, or a part of the file has too few copies. HTTP then responds with
+   * 202.
+   */
   readonly hereOnly: boolean;
 }
 
@@ -190,21 +204,21 @@ export interface KeyRow {
   readonly size: number;
   readonly writtenBy: string;
   readonly writtenAt: string;
-  /** Only deletions are left of it. */
+  /** All siblings are deletions. */
   readonly deleted?: true;
-  /** Larger than a value may be: its bytes are read in pieces. `contentType` and `size` are those of the file. */
+  /** The value is a large file stored in parts. `contentType` and `size` describe the file. */
   readonly isFile?: true;
 }
 
 export interface KeyPage {
   readonly keys: readonly KeyRow[];
-  /** Hand back as `after`. Absent at the end. */
+  /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
-  /** Partitions that nobody could be asked about. */
+  /** Partitions with no reachable owner. */
   readonly partial?: readonly number[];
-  /** Too few owners of some partition could be asked: later writes may be missing. */
+  /** Too few owners of some partition replied, so newer writes may be missing. */
   readonly maybeStale?: true;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
 }
 
@@ -213,16 +227,16 @@ export interface ConflictRow extends KeyRow {
 }
 
 export interface ConflictPage {
-  /** By bucket, then by key. */
+  /** Sorted by bucket, then by key. */
   readonly conflicts: readonly ConflictRow[];
-  /** Hand back as `after`. Absent at the end. */
+  /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
   readonly partial?: readonly number[];
 }
 
-/** A key that people elsewhere merge at this moment: a courtesy, kept by nobody. */
+/** A key that other members are merging. This is advisory: it locks nothing and is not stored. */
 export interface MergingKey extends KeyName {
-  /** Member ids, without this device. */
+  /** Member ids, excluding this device. */
   readonly by: readonly string[];
 }
 
@@ -233,27 +247,27 @@ export interface Placement {
   readonly primaries: readonly string[];
   readonly fallbacks: readonly string[];
   readonly holders: readonly { readonly member: string; readonly dots: readonly string[]; readonly durable: boolean }[];
-  /** Dots of all siblings that are there now, as far as the holders know together. */
+  /** The dots of the current siblings, combined from all holders. */
   readonly dots: readonly string[];
   /** Asked, and did not answer: they may have it or not. */
   readonly silent: readonly string[];
-  /** A write of the key that this device made since its start has reached no other machine. */
+  /** A local write to the key since startup has reached no other machine. */
   readonly hereOnly?: true;
 }
 
-/** How many devices keep all of what a record is now. */
+/** How many devices hold a record's current state. */
 export interface KeyCopies {
   readonly key: string;
-  /** On disk. */
+  /** Copies on disk. */
   readonly held: number;
   readonly wanted: number;
-  /** Devices of the list that did not answer: they may have it or not. */
+  /** Devices in the preference list that did not reply. */
   readonly unknown: number;
 }
 
 export interface BucketPage {
   readonly buckets: readonly string[];
-  /** Partitions that nobody could be asked about: buckets may be missing. */
+  /** Partitions with no reachable owner. Buckets may be missing. */
   readonly partial?: readonly number[];
 }
 
@@ -268,39 +282,39 @@ export interface BucketInfo {
   readonly resolution: 'siblings' | 'lww';
   /** Earlier versions that each replica keeps of a key, 0 to 100. */
   readonly historyVersions: number;
-  /** Days after its replacement for which a version is kept at most, 1 to 3,650. */
+  /** How many days a version is kept after it was replaced, 1 to 3,650. */
   readonly historyDays: number;
-  /** `auto`: members merge concurrent versions that do not touch each other. `people`: all of them wait for somebody. */
+  /** `auto`: members merge siblings whose changes do not overlap. `people`: every conflict is merged by hand. */
   readonly merging: 'auto' | 'people';
 }
 
-/** Folders of which some devices have no copy. */
+/** Folders that are not replicated to every device. */
 export interface EverywhereOffer {
   readonly folders: number;
-  /** Size of the values in them. */
+  /** Total size of their values. */
   readonly bytes: number;
-  /** False: there are more, and counting them took too long. */
+  /** False if counting timed out, so that `bytes` is a lower bound. */
   readonly isWhole: boolean;
 }
 
 export interface RecordRow {
   readonly key: string;
-  /** The JSON of its newest version. Absent: nobody who has it can be asked now. */
+  /** The JSON of the newest sibling. Absent if no holder is reachable. */
   readonly text?: string;
-  /** Covers all of its versions. Empty without `text`. */
+  /** Covers all siblings. Empty if `text` is absent. */
   readonly context: string;
-  /** Concurrent versions, deletions included; 2 and more wait to be merged. */
+  /** The number of siblings, including deletions. Two or more are a conflict. */
   readonly siblings: number;
 }
 
 export interface RecordPage {
-  /** By key. */
+  /** Sorted by key. */
   readonly rows: readonly RecordRow[];
-  /** Keys of this page that are no rows: notes, files, and what was deleted meanwhile. */
+  /** The number of keys on this page that are not rows: notes, files and keys deleted since the listing. */
   readonly others: number;
-  /** Hand back as `after`. Absent at the end. */
+  /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
-  /** Partitions that nobody could be asked about: records may be missing. */
+  /** Partitions with no reachable owner. Records may be missing. */
   readonly partial?: readonly number[];
 }
 

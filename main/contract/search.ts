@@ -1,7 +1,7 @@
 /** Full-text search. */
 
 export interface SearchCalls {
-  /** Over what this device keeps. Every word of `q` has to begin a word of a name, a text or a field. */
+  /** Searches the records on this device. Each word of `q` must be a prefix of a word in a name, text or field. */
   search: (params: {
     readonly q: string;
     readonly bucket?: string;
@@ -16,19 +16,19 @@ export interface SearchHit {
   readonly key: string;
   readonly contentType: string;
   readonly where: 'name' | 'text' | 'field';
-  /** The name of the field, with `where` "field". */
+  /** Present if `where` is `field`. */
   readonly field?: string;
-  /** The line in which the words stand; of a hit by its name, the first line. */
+  /** The matching line, or the first line if the name matched. */
   readonly snippet: string;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
 }
 
 export interface SearchPage {
-  /** Those that have the words in their name first. */
+  /** Name matches come first. */
   readonly hits: readonly SearchHit[];
-  /** Hand back as `after`. Absent at the end. */
+  /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
-  /** False while the index is being made: there may be more. */
+  /** False while the index is being built, so hits may be missing. */
   readonly complete: boolean;
 }

@@ -2,7 +2,15 @@
 import type { SheetColumnChoice, SheetPart } from './sheet-report.ts';
 
 export interface SheetCalls {
-  /** Begins the import of a spreadsheet into a bucket. @param params `key`: the column that names the records. `overwrites`: also what was changed after the file was saved. `respelled`: a row called `7` is about the record `007`. `headings`: whether the table has headings. `sheet`: a sheet of the workbook. `headerRow`: the number of the heading row, or 0 for none. */
+  /**
+   * Starts importing a spreadsheet into a bucket.
+   * - `key`: the column that names the records.
+   * - `overwrites`: also overwrite values that changed after the file was saved.
+   * - `respelled`: match a row named `7` to the record `007`.
+   * - `headings`: whether the table has a heading row.
+   * - `sheet`: the workbook's sheet to read.
+   * - `headerRow`: the number of the heading row, or 0 for none.
+   */
   startSheet: (params: {
     readonly bucket: string;
     readonly dryRun: boolean;
@@ -15,8 +23,8 @@ export interface SheetCalls {
     readonly sheet?: string;
     readonly headerRow?: number;
   }) => { readonly transferId: string };
-  /** Hands on the next bytes of the file, in base64; after the last, answers within a second how far it is. */
+  /** Sends the next chunk in base64. After the last chunk, returns the progress within a second. */
   feedSheet: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => SheetPart;
-  /** Begins no more rows. What is written stays. */
+  /** Stops the import. Rows already written are kept. */
   stopSheet: (params: { readonly transferId: string }) => Pick<SheetPart, 'written'>;
 }

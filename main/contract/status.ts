@@ -9,18 +9,20 @@ import type { MembershipInfo, TeamInfo } from './team.ts';
 
 export interface StatusCalls {
   status: (params: Record<string, never>) => Status;
-  /** Why it does not sync, or that nothing is wrong. Also without a team. */
+  /** Diagnoses sync problems. Also works without a team. */
   doctor: (params: Record<string, never>) => DoctorReport;
-  /** Recent events: bounded, and only since this member's start. With `after`, those that are new or have grown since. */
+  /**
+   * Lists a limited number of events since startup. `after` selects the entries added or updated since that revision.
+   */
   activity: (params: { readonly after?: number; readonly limit?: number }) => ActivityPage;
-  /** Compares everything, or one bucket, with everybody who is alive, now; answers when done. */
+  /** Runs anti-entropy with all live members, for one bucket or all. Returns when finished. */
   repair: (params: { readonly bucket?: string }) => RepairReport;
 }
 
 export interface Status {
   readonly memberId: string;
   readonly name: string;
-  /** The person at this device; `null`: nobody has said so. */
+  /** The device's user; `null` if unset. */
   readonly person: string | null;
   readonly version: string;
   readonly dataDir: string;
@@ -38,9 +40,12 @@ export interface Status {
   };
   /** Hints that this device keeps, by target member id. */
   readonly hints: Readonly<Record<string, number>>;
-  /** Bytes of the records in them, by target member id. */
+  /** Size of those hints in bytes, by target member id. */
   readonly hintBytes: Readonly<Record<string, number>>;
-  /** Over `bytesMax` this device stands in for nobody: `isFull` once it has refused to, until it has handed something over. */
+  /**
+   * Above `bytesMax` this device accepts no more hints. `isFull` is true from the first refusal until a handoff frees
+   * space.
+   */
   readonly hintRoom: {
     readonly bytes: number;
     readonly bytesMax: number;
@@ -54,7 +59,7 @@ export interface Status {
     readonly repaired: number;
   };
   readonly transfers: {
-    /** Partitions that this member owns and has not wholly fetched: it does not answer reads of them. */
+    /** Partitions that this member owns but has not fully fetched. It serves no reads for them. */
     readonly owed: number;
     /** Keys repaired, fetched or handed over since the start. */
     readonly keysMoved: number;
@@ -71,7 +76,7 @@ export interface Status {
     readonly r: number | QuorumWord;
     readonly w: number | QuorumWord | 'any';
   };
-  /** Why this device takes no part in its team for now, or `null`: a copy of its folder runs elsewhere, or its folder is an old one. */
+  /** Why this device is quarantined, or `null`: a clone of its data folder is running, or the folder is an old copy. */
   readonly quarantine: string | null;
   readonly closing: Closing;
   readonly warnings: readonly string[];
@@ -79,49 +84,48 @@ export interface Status {
   readonly warningPhrases?: readonly (Phrase | string)[];
   /** Present if there are any. */
   readonly setAside?: readonly SetAsideStore[];
-  /** Present if a phone asks: it may do less than a window of this computer. */
+  /** Present if the caller is a phone, which may make fewer calls than the desktop window. */
   readonly phone?: { readonly name: string };
 }
 
-/** Records that were set aside on this device, and that the team may lack. */
+/** An archived store on this device, whose records the team may lack. */
 export interface SetAsideStore {
-  /** Its name in the data folder. */
+  /** The store's name within the data folder. */
   readonly folder: string;
-  /** Whose they were; `null`: not known. */
+  /** The name of the team it belonged to; `null` if unknown. */
   readonly team: string | null;
 }
 
 /** Findings of the scrub on this device's disk. */
 export interface ScrubInfo {
-  /** ISO 8601: every record had been looked at. `null` = not yet. */
+  /** When the last full pass finished (ISO 8601); `null` before the first. */
   readonly last: string | null;
-  /** Records looked at since the start. */
+  /** Records checked since startup. */
   readonly records: number;
   /** Records found damaged since the start, by the scrub or a read. */
   readonly damaged: number;
-  /** Records among these that were fetched from other devices and written anew. */
+  /** Damaged records that were repaired from other devices. */
   readonly mended: number;
-  /** Damaged still: nobody reachable has them. They are refused, never shown. */
+  /** Damaged records with no reachable copy. They are never served. */
   readonly refused: number;
 }
 
-/** The result of a repair round. */
 export interface RepairReport {
   readonly partitions: number;
   readonly exchanged: number;
-  /** Keys that were not the same, and those of them that are now. */
+  /** Keys that differed between replicas; `repaired` counts those that now match. */
   readonly differing: number;
   readonly repaired: number;
-  /** Member ids: there, and not wholly compared with, because they exchanged with others or did not answer. */
+  /** Ids of live members that were not fully compared, because they were busy or did not reply. */
   readonly leftOut?: readonly string[];
 }
 
-/** How deletions come to be forgotten: when they are old enough, and every member has agreed. */
+/** The state of tombstone collection. A tombstone is removed when it is old enough and every member agrees. */
 export interface Reaping {
-  /** Deletions old enough that this device is to see to, at its last look. */
+  /** Expired tombstones that this device is responsible for, as of its last scan. */
   readonly waiting: number;
-  /** Forgotten here since the start. */
+  /** Tombstones removed here since startup. */
   readonly reaped: number;
-  /** Member ids: those who did not agree at the last attempt, or are away. */
+  /** Ids of the members that are offline or did not agree at the last attempt. */
   readonly blockedBy: readonly string[];
 }

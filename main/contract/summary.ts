@@ -3,13 +3,13 @@ import type { Phrase } from './phrase.ts';
 
 export interface Summary {
   readonly key: string;
-  /** Empty where nothing can be said: a picture, an empty note. */
+  /** Empty if there is no text to show, as for a picture or an empty note. */
   readonly line: string;
   /** The pieces of `line`, if some need translation. They are joined with ` · `. */
   readonly parts?: readonly (string | Phrase)[];
-  /** Absent: it is a note, a record or a file. */
+  /** Absent for a note, a record or a file. */
   readonly isChecklist?: true;
-  /** That its text shows; absent: none. */
+  /** The pictures embedded in the text. Absent if there are none. */
   readonly pictures?: readonly WrittenPicture[];
 }
 

@@ -3,30 +3,34 @@ import type { DialResult } from './doctor-report.ts';
 import type { Phrase } from './phrase.ts';
 
 export interface TeamCalls {
-  /** @param params `person`: who founds it. */
   createTeam: (params: {
     readonly name: string;
     readonly partitions?: number;
     readonly person?: string | null;
   }) => TeamInfo;
   join: (params: { readonly invite: string; readonly person?: string | null }) => TeamInfo;
-  /** Hands over and leaves; waits at most `timeoutMs`. `force`: leaves at once, whatever others lack. */
+  /** Hands off this device's data and leaves, waiting at most `timeoutMs`. `force` leaves without the handoff. */
   leave: (params: { readonly force?: boolean; readonly timeoutMs?: number }) => LeaveResult;
   members: (params: Record<string, never>) => readonly MemberInfo[];
-  /** Takes another member out for good. Again changes nothing. */
+  /** Removes another member permanently. Idempotent. */
   removeMember: (params: { readonly member: string }) => MemberInfo;
   ring: (params: Record<string, never>) => RingInfo;
-  /** The newest first; those made on this device. */
+  /** Lists the invites created on this device, newest first. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
   invite: (params: { readonly expiresInS?: number; readonly role?: string }) => NewInvite;
-  /** Nobody gets in by it from then on, also after a crash. */
+  /** Revokes an invite durably. */
   withdrawInvite: (params: { readonly inviteId: string }) => readonly InviteInfo[];
-  /** Reads a link or its code, without any network. Also for a device with no team. */
+  /** Decodes an invite link or code without using the network. Also works without a team. */
   readInvite: (params: { readonly invite: string }) => InviteFacts;
-  /** Who lets somebody in nearby. Without a team; the search goes on for 15 s after each call. */
+  /**
+   * Lists nearby members that accept pairing. Only for a device without a team. The search runs for 15 s after each
+   * call.
+   */
   neighbours: (params: Record<string, never>) => NeighboursInfo;
-  /** Asks one of them, and joins when its person says yes. Answers once there are words to compare. */
-  /** With `confirms`, this device joins no sooner than its own person has said that the words are the same. */
+  /**
+   * Requests pairing with a nearby member, and joins once its user accepts. Returns when there are words to compare.
+   * With `confirms`, this device also waits for `confirmWords`.
+   */
   askNeighbour: (params: {
     readonly id: string;
     readonly person?: string | null;
@@ -34,16 +38,16 @@ export interface TeamCalls {
   }) => NeighboursInfo;
   confirmWords: (params: Record<string, never>) => NeighboursInfo;
   stopAsking: (params: Record<string, never>) => NeighboursInfo;
-  /** Whether this member lets somebody in, and who asks. */
+  /** Returns whether this member accepts pairing, and the pending request. */
   door: (params: Record<string, never>) => DoorInfo;
-  /** Lets devices nearby ask, for 10 minutes or less. */
+  /** Accepts pairing requests from nearby devices for up to 10 minutes. */
   openDoor: (params: { readonly forS?: number }) => DoorInfo;
   closeDoor: (params: Record<string, never>) => DoorInfo;
-  /** The device that asks is let in, or not. */
+  /** Accepts or declines the pending pairing request. */
   answerDoor: (params: { readonly member: string; readonly isWelcome: boolean }) => DoorInfo;
-  /** Dials `HOST:PORT` or a multiaddr now, and from now on if it may lead to a member. */
+  /** Dials `HOST:PORT` or a multiaddr, and remembers the address if it may lead to a member. */
   dial: (params: { readonly address: string }) => DialResult;
-  /** An address that was kept is no longer dialled. */
+  /** Stops dialling a remembered address. */
   forgetAddress: (params: { readonly address: string }) => { readonly keptAddresses: readonly string[] };
 }
 
@@ -56,9 +60,9 @@ export interface TeamInfo {
 export interface MemberInfo {
   readonly memberId: string;
   readonly name: string;
-  /** The person at it; `null`: it does not say. */
+  /** The device's user; `null` if unset. */
   readonly person: string | null;
-  /** Six, of its key: what people compare. */
+  /** Six words derived from the member's key, which people compare to verify it. */
   readonly words: readonly string[];
   readonly role: 'founder' | 'member';
   readonly machine: string;
@@ -68,18 +72,18 @@ export interface MemberInfo {
   readonly removed: RemovedBy | null;
   readonly liveness: 'alive' | 'suspect' | 'down';
   readonly heartbeat: number;
-  /** `null` = this member, or never heard. */
+  /** `null` for this member, and for one that was never heard from. */
   readonly lastHeardMs: number | null;
   readonly incarnation: number;
   readonly partitionsOwned: number;
   /** Hints that this device keeps for that member. */
   readonly hintsFor: number;
   readonly address: string | null;
-  /** `null`: this member, or not connected. */
+  /** `null` for this member, and while not connected. */
   readonly roundTripMs: number | null;
-  /** Its wall clock less this device's, as last known; `null`: this member, or it did not say. */
+  /** The member's wall clock minus this device's, as last measured. `null` for this member, or if unknown. */
   readonly clockOffsetMs: number | null;
-  /** The release that it runs, as last known; `null`: it did not say. */
+  /** The member's last known release; `null` if unknown. */
   readonly release: string | null;
   readonly self: boolean;
 }
@@ -87,7 +91,7 @@ export interface MemberInfo {
 export interface RingInfo {
   readonly partitions: number;
   readonly tokensPerMember: number;
-  /** Changes with the ring: equal on members that know the same records. */
+  /** Identifies the ring. Members with the same member records have the same version. */
   readonly version: string;
   /** Preference list of each partition, for the default `n`. */
   readonly owners: readonly (readonly string[])[];
@@ -95,7 +99,7 @@ export interface RingInfo {
 
 export type MemberStatus = 'joining' | 'up' | 'leaving' | 'left' | 'removed';
 
-/** The member that took another one out of the team. */
+/** Who removed a member, and when. */
 export interface RemovedBy {
   readonly by: string;
   readonly byName: string;
@@ -104,30 +108,30 @@ export interface RemovedBy {
   readonly at: string;
 }
 
-/** The place of this device in its team. */
+/** This device's membership status. */
 export interface MembershipInfo {
   readonly status: MemberStatus;
-  /** `null` also for a removed device whose inviter had been removed before. */
+  /** `null` unless removed, and also if the removal follows from the inviter's earlier removal. */
   readonly removed: RemovedBy | null;
 }
 
-/** How far a leave is. It goes on by itself, also after a restart. */
+/** The progress of leaving, which continues in the background and survives restarts. */
 export interface LeaveResult {
   readonly status: 'leaving' | 'left';
-  /** Where this device's records are kept now; `null` while it is leaving. */
+  /** The path of the archived store; `null` while still leaving. */
   readonly setAside: string | null;
-  /** Members that are to take over, and are not here or have not taken all, as with a full disk. */
+  /** New owners that are offline or have not accepted all data, for example because their disk is full. */
   readonly waitingFor: readonly string[];
 }
 
-/** An invite of this device that is open, or was used. The secret in it is told nobody again. */
+/** An open or used invite from this device. Its secret is never returned again. */
 export interface InviteInfo {
-  /** 16 hex digits; says which, lets nobody in. */
+  /** 16 hex digits. The id alone does not admit anyone. */
   readonly inviteId: string;
-  /** ISO 8601, by this device's clock; `null` for one of an earlier version. */
+  /** ISO 8601, by this device's clock; `null` if an earlier release created the invite. */
   readonly madeAt: string | null;
   readonly expiresAt: string;
-  /** `null` = open. `byName` is empty while the member's record is not known here. */
+  /** `null` while the invite is open. `byName` is empty until the member's record arrives. */
   readonly used: {
     readonly by: string;
     readonly byName: string;
@@ -136,15 +140,14 @@ export interface InviteInfo {
   } | null;
 }
 
-/** A new invite: its link, and what `InviteInfo` says of it. */
 export interface NewInvite {
-  /** `ringleaf://join/…`. Whoever has it can join, once. */
+  /** A single-use `ringleaf://join/…` link. Anyone who has it can join. */
   readonly invite: string;
   readonly inviteId: string;
   readonly expiresAt: string;
 }
 
-/** The content of an invite. Nobody was asked, so it proves nothing: compare the words. */
+/** The unverified content of an invite. Only comparing the words authenticates the inviter. */
 export interface InviteFacts {
   readonly teamId: string;
   readonly teamName: string;
@@ -154,29 +157,29 @@ export interface InviteFacts {
   readonly expiresAt: string;
 }
 
-/** A member nearby lets somebody in, as it says. Nobody vouches for it but the words, compared by people. */
+/** A nearby member that advertises pairing. Its claims are unverified until people compare the words. */
 export interface NeighbourInfo {
   /** Member id. */
   readonly id: string;
   readonly team: string;
-  /** The person at it; `null`: it does not say. */
+  /** The device's user; `null` if unset. */
   readonly person: string | null;
 }
 
 export interface NeighboursInfo {
-  /** False: mDNS is off (`--no-mdns`), so nobody is found. */
+  /** False if mDNS is off (`--no-mdns`). */
   readonly isLooking: boolean;
   readonly neighbours: readonly NeighbourInfo[];
-  /** The neighbour that was asked last; `null`: none, or this device has come in. */
+  /** The latest pairing attempt; `null` if there is none or it succeeded. */
   readonly asked: AskedNeighbour | null;
 }
 
 export interface AskedNeighbour extends NeighbourInfo {
-  /** `comparing`: people are to say that both screens show the same words. */
+  /** `comparing`: waiting for people to confirm that both screens show the same words. */
   readonly state: 'reaching' | 'comparing' | 'joining' | 'failed';
-  /** Six; none while it is being reached. */
+  /** Six words; empty while connecting. */
   readonly words: readonly string[];
-  /** The person here has yet to say that the words are the same. */
+  /** The local user has not confirmed the words yet. */
   readonly toConfirm: boolean;
   /** Why it failed. */
   readonly message: string | null;
@@ -184,19 +187,19 @@ export interface AskedNeighbour extends NeighbourInfo {
   readonly phrase?: Phrase;
 }
 
-/** Whether this member lets somebody in. */
+/** The state of pairing on the member that admits. */
 export interface DoorInfo {
-  /** ISO 8601, by this device's clock; `null`: nobody can ask. */
+  /** ISO 8601, by this device's clock; `null` while pairing is off. */
   readonly openUntil: string | null;
-  /** The device that asks now. */
+  /** The pending request. */
   readonly asking: AskingDevice | null;
 }
 
 export interface AskingDevice {
   readonly memberId: string;
   readonly name: string;
-  /** The person at it; `null`: it does not say. */
+  /** The device's user; `null` if unset. */
   readonly person: string | null;
-  /** Six: the same as on its screen, or somebody is in between. */
+  /** Six words. If the other screen shows different ones, the connection is being intercepted. */
   readonly words: readonly string[];
 }

@@ -9,20 +9,20 @@ export interface TypedSplice {
 
 export interface Unsaved {
   /**
-   * The same changes, laid over several saved texts, the newest first: whoever shows one of these texts can show the changes.
-   * `saved` is a fingerprint of the text, 16 hex digits. Splices are in order, and their offsets are of the saved text.
+   * The same edits rebased onto several saved texts, newest first, so that a window showing any of them can apply the
+   * edits. `saved` is the text's fingerprint in 16 hex digits. Splices are sorted, with offsets into the saved text.
    */
   readonly over: readonly { readonly saved: string; readonly splices: readonly TypedSplice[] }[];
-  /** Where the cursor is in the changed text; `null`: elsewhere. */
+  /** The cursor's offset in the edited text; `null` if the cursor is elsewhere. */
   readonly cursor: number | null;
 }
 
 /** A window that has a key open, or all keys of a bucket. */
 export interface TypingWindow {
-  /** `''`: all. A table is open in this way, and hears what is typed in each record. */
+  /** `''` means all keys. A table uses this to receive typing in every record. */
   readonly key: string;
   readonly member: string;
-  /** Chosen by the window. */
+  /** An id chosen by the window. */
   readonly window: string;
   readonly unsaved: Unsaved;
 }

@@ -1,4 +1,4 @@
-/** The core's outcomes in the contract's words, and its refusals as `ApiError`s. */
+/** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
 import type {
   Command,
   ConflictsOutcome,
@@ -36,8 +36,9 @@ import type {
 import { memberWords } from '../formats/member-words.ts';
 import { toTypingWindow } from '../formats/unsaved.ts';
 import { encodeValue } from '../formats/values.ts';
+import { t } from '../shared/messages/errors.ts';
 
-/** Names of a member and of the person at it, by its own record; empty while that is not known here. */
+/** A member's device name and user name. Empty until its record arrives. */
 export interface Who {
   readonly name: string;
   readonly person: string | null;
@@ -49,7 +50,7 @@ export function whoIn(engine: Pick<Engine, 'nameOf' | 'personOf'> | undefined): 
   return (member) => ({ name: engine?.nameOf(member) ?? '', person: engine?.personOf(member) ?? null });
 }
 
-/** The outcome of `kind`; a refusal is thrown as the `ApiError` that it is. */
+/** Narrows an outcome to `kind`. @throws ApiError if the outcome is a refusal. */
 export function expect<K extends Outcome['kind']>(outcome: Outcome, kind: K): Extract<Outcome, { readonly kind: K }> {
   if (isKind(outcome, kind)) return outcome;
   if (outcome.kind === 'no-team') throw new ApiError('NO_TEAM', outcome.message);
@@ -90,21 +91,21 @@ function refusalError(refusal: Refusal): ApiError {
     case 'bad-request':
       return new ApiError(refusal.code, refusal.message);
     case 'too-large':
-      return new ApiError('VALUE_TOO_LARGE', refusal.message);
+      return new ApiError('VALUE_TOO_LARGE', t.phrase('writeTooLarge', { reason: refusal.message }));
     case 'overloaded':
-      return new ApiError('OVERLOADED', refusal.message);
+      return new ApiError('OVERLOADED', t.phrase('overloaded', { reason: refusal.message }));
     case 'read-only':
-      return new ApiError('STORE_READ_ONLY', refusal.message);
+      return new ApiError('STORE_READ_ONLY', t.phrase('diskReadOnly', { reason: refusal.message }));
     case 'quarantined':
-      return new ApiError('QUARANTINED', refusal.message);
+      return new ApiError('QUARANTINED', t.phrase('quarantined', { reason: refusal.message }));
     case 'unreachable':
       return unreachable(refusal);
   }
 }
 
 function unreachable({ needed, acks, durable, silent }: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
-  const survives = durable > 0 ? `; ${durable} on disk, so it may survive` : '';
-  const message = `${needed} answers were needed, ${acks} came${survives}.`;
+  const counts = { needed: String(needed), acks: String(acks), durable: String(durable) };
+  const message = t.phrase(durable > 0 ? 'tooFewAnswersButStored' : 'tooFewAnswers', counts);
   return new ApiError('QUORUM_UNREACHABLE', message, {
     needed,
     acks,
@@ -168,7 +169,7 @@ function toSibling(sibling: ReadSibling, whoIs: WhoIs): Sibling {
 
 function shownValue(bytes: Uint8Array, contentType: string): Pick<Sibling, 'value' | 'encoding' | 'text'> {
   const shown = encodeValue(bytes);
-  // UTF-16 of Latin letters is valid UTF-8, with a zero beside each.
+  // Latin text in UTF-16 is also valid UTF-8, with a zero byte beside each letter.
   if (shown.encoding === 'utf8' && !shown.value.includes('\0')) return shown;
   const text = readText(bytes, contentType);
   return text === undefined || (shown.encoding === 'utf8' && text.charset === 'utf-8') ? shown : { ...shown, text };
@@ -211,7 +212,7 @@ function toKeyRow({ key, live, siblings, contentType, size, writtenBy, writtenAt
   };
 }
 
-/** The member that looks at the others, and its team. */
+/** What `toMemberInfo` needs to know about this device and its team. */
 export interface Viewer {
   readonly self: MemberId;
   readonly founder: MemberId | undefined;
@@ -309,13 +310,13 @@ export function toApiEvent(notice: Notice): ApiEvent {
   }
 }
 
-/** ISO 8601. A peer's clock can say anything: what no date can hold is shown as the epoch. */
+/** Formats a time as ISO 8601. A peer may send any number, so an out-of-range time becomes the epoch. */
 export function toIso(wallMs: number): string {
   const date = new Date(wallMs);
   return Number.isNaN(date.getTime()) ? new Date(0).toISOString() : date.toISOString();
 }
 
-/** An invite without its secret. Times are wall ms; `null` where an earlier version kept none. */
+/** An invite without its secret. Times are Unix milliseconds, or `null` if an earlier release did not store them. */
 export interface InviteRecord {
   /** Hex. */
   readonly inviteId: string;

@@ -1,17 +1,17 @@
 /**
- * Devices that are away, and are so many that they may have acknowledged writes among themselves. Nobody else has
- * those then: what is read without them may be old, or lack something.
+ * Reports offline devices when there are enough of them to have acknowledged writes among themselves. A read without
+ * those devices may be stale or incomplete.
  */
 import type { ServerResponse } from 'node:http';
 
-/** A header has room for so many. */
+/** The most member ids that are listed in a header. */
 const TOLD_MAX = 100;
 
 interface MissesSome {
   readonly away?: readonly string[] | undefined;
 }
 
-/** Gathers those of many reads. */
+/** Collects the offline devices reported by several reads. */
 export class Away {
   readonly #members = new Set<string>();
 
@@ -19,13 +19,13 @@ export class Away {
     for (const member of away) this.#members.add(member);
   }
 
-  /** A field of the answer, where there are any. */
+  /** An object to spread into a result. Empty if no device was reported. */
   get field(): { readonly away?: readonly string[] } {
     return this.#members.size === 0 ? {} : { away: [...this.#members] };
   }
 }
 
-/** Names and values in turn. */
+/** Returns alternating header names and values. */
 export function staleHeaders({ away = [] }: MissesSome): readonly string[] {
   return ['X-Maybe-Stale', 'true', ...(away.length > 0 ? ['X-Away', away.slice(0, TOLD_MAX).join(', ')] : [])];
 }

@@ -1,14 +1,15 @@
-/** Work that nobody waits for by the second gives way to people: where the core is full it tries again. */
+/** Lets background work yield to interactive requests, by backing off while the engine is overloaded. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { Command, Outcome } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const TRIES_MAX = 40;
 const FIRST_WAIT_MS = 20;
 const WAIT_MS_MAX = 1_000;
 
-/** Like `engine.execute`, but `overloaded` only after half a minute of it. */
+/** Like `engine.execute`, but retries an `overloaded` outcome for about half a minute. */
 export async function executePatiently(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
   let waitMs = FIRST_WAIT_MS;
   for (let tries = 1; ; tries += 1) {
@@ -19,12 +20,12 @@ export async function executePatiently(engine: Pick<Engine, 'execute'>, command:
   }
 }
 
-/** Work of so long is hardly felt by others. */
+/** Blocking the event loop for this long is barely noticeable. */
 const SLICE_MS = 10;
 
 /**
- * For thousands of commands in a row: what this device reads by itself is there at once, so nothing else
- * would have its turn in between. @returns to be awaited before each of them.
+ * Returns a function to await before each command in a long loop. Local reads resolve at once, so the loop would
+ * otherwise starve the event loop.
  */
 export function givingWay(): () => Promise<void> | undefined {
   let beganMs = performance.now();
@@ -39,10 +40,13 @@ export function givingWay(): () => Promise<void> | undefined {
   };
 }
 
-/** A device that is busy, or has just woken, is back within that time. */
+/** These waits give a busy or waking device time to respond. */
 const HEARING_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
 
-/** The same, for what must not lack a write that devices which are away may have among themselves. @throws ApiError `QUORUM_UNREACHABLE`. */
+/**
+ * Like `executeWithRetry`, but fails if offline devices may hold writes that no reachable device has. @throws ApiError
+ * `QUORUM_UNREACHABLE`.
+ */
 export async function executeHearingAll(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
   for (const waitMs of HEARING_WAITS_MS) {
     const outcome = await executePatiently(engine, command);
@@ -52,7 +56,7 @@ export async function executeHearingAll(engine: Pick<Engine, 'execute'>, command
   const last = await executePatiently(engine, command);
   const silent = awayIn(last);
   if (silent.length === 0) return last;
-  throw new ApiError('QUORUM_UNREACHABLE', 'Devices have gone that may have something which nobody else has.', {
+  throw new ApiError('QUORUM_UNREACHABLE', t.phrase('ownersWentOffline'), {
     needed: silent.length,
     acks: 0,
     durable: 0,

@@ -3,9 +3,10 @@
  * phone, HTTP and the command line all go through the same declaration.
  */
 import type * as v from 'valibot';
-import { noTeam } from '../contract/api-error.ts';
+import { ApiError } from '../contract/api-error.ts';
 import type { CallName, Params, Result } from '../contract/index.ts';
 import type { Engine } from './engine.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface Call<Name extends CallName, Host, Schema extends v.GenericSchema> {
   /** Validates and converts the parameters. */
@@ -55,4 +56,8 @@ export function engineOf(host: EngineHost): Engine {
   const engine = host.engine();
   if (engine === undefined) throw noTeam();
   return engine;
+}
+
+export function noTeam(): ApiError {
+  return new ApiError('NO_TEAM', t.phrase('noTeam'));
 }

@@ -1,8 +1,9 @@
 /**
- * What the member process needs of the core, of the network and of the disk, as types. `parts.ts`
- * binds the real ones; tests bind their own. Adapting to the core happens there and nowhere else.
+ * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
+ * implementations, and tests bind their own.
  */
 import type { DialOutcome, NetworkSeen } from '../contract/doctor-facts.ts';
+import type { Phrase } from '../contract/phrase.ts';
 import type {
   Asker,
   BucketName,
@@ -37,7 +38,7 @@ export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
   readonly liveness: Liveness;
   readonly heartbeat: number;
-  /** Ms since this member was last heard; `undefined` = this member itself, or never. */
+  /** Time since the member's last message. `undefined` for this member, and for one that was never heard from. */
   readonly lastHeardMs: number | undefined;
   readonly hintsFor: number;
   readonly partitionsOwned: number;
@@ -51,48 +52,48 @@ export interface RingSnapshot {
   readonly owners: readonly (readonly MemberId[])[];
 }
 
-/** The running core of a member that is in a team. */
+/** The running engine of a member that is in a team. */
 export interface Engine {
   /** Never rejects for an expected failure. */
   execute(command: Command): Promise<Outcome>;
   onNotice(handler: (notice: Notice) => void): () => void;
   members(): readonly MemberSnapshot[];
-  /** The name that a member gives itself; empty when it is not known here. Costs one look, whatever the team's size. */
+  /** Returns a member's device name in constant time; empty if unknown. */
   nameOf(member: MemberId): string;
-  /** The person at it, as it says; `undefined` when it does not, or is not known here. */
+  /** Returns a member's user name; `undefined` if unset or unknown. */
   personOf(member: MemberId): string | undefined;
   ring(): RingSnapshot;
   bucketSettings(bucket: BucketName): BucketSettings;
-  /** Those with settings of their own, also without a key. */
+  /** Buckets with non-default settings, including empty buckets. */
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
-  /** Those who keep a key and seem to be there, in the order of its preference list. */
+  /** A key's owners that appear to be online, in preference order. */
   ownersOf(bucket: BucketName, key: string): readonly MemberId[];
   antiEntropy(): { readonly lastRoundMs: number | undefined; readonly differing: number; readonly repaired: number };
   scrub(): ScrubSnapshot;
   standing(): Standing;
-  /** For what may be too old: wall ms, which a clock that is ahead for a while does not change. */
+  /** The wall time to use for expiry, in ms. A clock that runs ahead temporarily does not advance it. */
   earliestMs(): number;
   /** Members whose absence keeps this one from leaving. */
   leaveWaitsFor(): readonly MemberId[];
-  /** Why this member takes no part for now, and what else a person should know of this moment. */
+  /** The reason for a quarantine, if any, and current warnings for the user. */
   condition(): {
     readonly quarantine: string | undefined;
     readonly warnings: readonly string[];
     readonly lowPeerDisks?: readonly string[];
   };
-  /** `joining`: others that are still fetching what they are to keep. */
+  /** `joining` lists other members that are still fetching their partitions. */
   overview(): {
     readonly partitionsOwned: number;
     readonly alive: number;
     readonly members: number;
     readonly joining: readonly MemberId[];
   };
-  /** Keys that somebody else merges at this moment. */
+  /** Keys that other members are merging. */
   merging(): readonly MergingKey[];
   transfers(): TransfersSnapshot;
   reaping(): ReapingSnapshot;
   hintRoom(): HintRoomSnapshot;
-  /** `inherited`: hints of before the start that may still be here, at most. */
+  /** `inherited` is an upper bound on the hints left from before startup. */
   writes(): WritesSnapshot & { readonly inherited: number };
   stop(): Promise<void>;
 }
@@ -100,24 +101,23 @@ export interface Engine {
 /** The names that this device puts into its signed record. */
 export interface Profile {
   readonly name: string;
-  /** The person at it. */
   readonly person: string | undefined;
   readonly machine: string;
   readonly zone: string | undefined;
   readonly weight: number;
 }
 
-/** Running, alone so far: the host asks `gate`, then `attach` hands the transport in. */
+/** A running engine without a network. The libp2p host consults `gate`, and `attach` connects its transport. */
 export interface Membership {
   readonly gate: Gate;
   readonly engine: Engine;
   records(): readonly MemberRecord[];
-  /** May a device with this id be let in by us? `again`: it was a member before. */
+  /** Whether this member may admit the device. `again` means that it was a member before. */
   mayAdmit(joiner: MemberId): 'never' | 'first' | 'again';
   /** The inviter's answer to a joiner that proved its invite: team, admission, member records. */
   admit(joiner: MemberId, request: Uint8Array): Uint8Array;
   attach(transport: Transport, addresses: readonly string[]): void;
-  /** Peers reach this device elsewhere now. */
+  /** Announces this device's new addresses. */
   moved(addresses: readonly string[]): void;
 }
 
@@ -129,8 +129,8 @@ export interface Identity {
 export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, facts?: object) => void;
 
 /**
- * The inviter's side of a join. `provesSecret` tells whether the joiner showed that it knows this
- * secret, inside the encrypted connection and bound to it.
+ * The inviter's side of a join. `provesSecret` checks the joiner's proof of a secret, which is bound to the encrypted
+ * connection.
  */
 export interface JoinDesk {
   redeem(
@@ -146,10 +146,10 @@ export interface RunningHost {
   /** Multiaddrs with `/p2p/…`. */
   addresses(): readonly string[];
   seen(): NetworkSeen;
-  /** Dials an address now, and goes on dialling it until `forget`. Never rejects. */
+  /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
   reach(address: string): Promise<{ readonly outcome: DialOutcome; readonly member: MemberId | undefined }>;
   forget(address: string): void;
-  /** Devices without a team find this member, and may ask to be let in. @returns how to end that. */
+  /** Advertises this member for pairing. @returns a function that stops advertising. */
   openDoor(offer: Offer, desk: PairingDesk): Promise<() => Promise<void>>;
   stop(): Promise<void>;
 }
@@ -176,7 +176,7 @@ export interface InviteText {
   /** 128 bits. */
   readonly secret: Uint8Array;
   readonly addresses: readonly string[];
-  /** Wall ms. */
+  /** Unix time in ms. */
   readonly expiresAt: number;
 }
 
@@ -190,13 +190,13 @@ export type JoinAnswer =
   | {
       readonly ok: false;
       readonly code: 'INVITE_INVALID' | 'INVITE_REFUSED' | 'INVITER_UNREACHABLE';
-      readonly message: string;
+      readonly message: Phrase | string;
     };
 
-/** A team as kept in the store: what it is, and what let this device in. */
+/** The team's credentials: the team itself and this device's admission to it. */
 export interface Charter {
   readonly team: Team;
-  /** Kept in store meta `team`, handed back to `openMembership` at the next start. */
+  /** Stored in the meta row `team`, and passed to `openMembership` at the next start. */
   readonly bytes: Uint8Array;
 }
 
@@ -204,55 +204,55 @@ export interface MembershipInit {
   readonly charter: Charter;
   readonly identity: Identity;
   readonly profile: Profile;
-  /** Version of the program, as peers are told. */
+  /** The release number reported to peers. */
   readonly version: string;
   readonly store: Store;
   readonly trace: (event: TraceEvent) => void;
-  /** The store is older than what the team has forgotten: it has to make room. */
+  /** Called if the store predates tombstones that the team has collected, and must be archived. */
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
 }
 
 export type { Asked, Asker, KeyOpeners, KeyProtection, Neighbour, Offer, PairingEnd };
 
-/** The key of this device as it is kept. */
+/** This device's key file. */
 export interface DeviceKey {
   readonly identity: Identity;
   /** Protection of the key's file; `null`: none. */
   readonly protectedBy: KeyProtection['by'] | null;
-  /** `null`: by nothing any more. A crash leaves it as it was, or as it is to be. */
+  /** Re-encrypts the key file atomically; `null` stores it unencrypted. */
   protect(protection: KeyProtection | null): Promise<void>;
-  /** Keeps another as this device's, as protected as the former, which is set aside. @returns where. */
+  /** Archives the current key and stores a new one with the same protection. @returns the path of the archived key. */
   replace(identity: Identity, why: string): Promise<string>;
 }
 
-/** The world, as the composition root sees it. */
+/** Everything that the composition root needs from storage, libp2p and the engine. */
 export interface Parts {
   openStore(dir: string): Promise<Store>;
   /** Reads the device's key, or makes it at the first start. @throws whatever `ask` rejects with. */
   openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
-  /** Not kept anywhere yet. */
+  /** Generates a key without storing it. */
   newIdentity(): Promise<Identity>;
   foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): Charter;
-  /** `undefined` when it lets another key in. @throws when it is no charter. */
+  /** Returns `undefined` if the credentials admit a different key. @throws if the bytes are malformed. */
   readCharter(bytes: Uint8Array, identity: Identity): Charter | undefined;
-  /** The team that a charter is of, whoever's it is. */
+  /** Decodes the team without checking whom the credentials admit. */
   teamOf(charter: Uint8Array): Team;
-  /** The same charter, with what is known of the members now. */
+  /** Returns the credentials with updated member records. */
   introduce(charter: Charter, records: readonly MemberRecord[]): Charter;
-  /** The same charter, for a device whose store is empty. */
+  /** Returns the credentials for rejoining with an empty store. */
   reenter(charter: Charter, identity: Identity): Charter;
-  /** Checks an inviter's answer. @throws when it is not to this invite. */
+  /** Verifies the inviter's answer. @throws if it does not match the invite. */
   acceptAdmission(invite: string, answer: Uint8Array, identity: Identity): Charter;
   openMembership(init: MembershipInit): Promise<Membership>;
   startHost(init: HostInit): Promise<RunningHost>;
-  /** Looks for members nearby that let somebody in, until it is stopped. */
+  /** Searches for nearby members that accept pairing, until stopped. */
   searchNeighbours(log: Log): Pick<NeighbourSearch, 'all' | 'stop'>;
-  /** Asks one of them. Never rejects. */
+  /** Requests pairing with a nearby member. Never rejects. */
   askToBeLetIn(
     request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log },
   ): Promise<PairingEnd>;
   encodeInvite(invite: InviteText): string;
-  /** The content of a link or its code, believed or not. */
+  /** Decodes an invite link or code without verifying it. */
   readInvite(invite: string): InviteReading;
   joinTeam(init: {
     readonly identity: Identity;

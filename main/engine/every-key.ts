@@ -1,26 +1,27 @@
-/** All keys of a bucket in order, each read as its caller needs it: whole, or with a failure. */
+/** Iterates over all keys of a bucket in order, and fails rather than skip any. */
 import type { IndexEntry, ListOutcome } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import { expect } from './answers.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { executeHearingAll, executePatiently } from './backoff.ts';
+import { t } from '../shared/messages/errors.ts';
 
-/** Keys read at once; they keep their order. */
+/** Concurrent reads. Results are still yielded in order. */
 const KEYS_AT_ONCE = 16;
 
 export interface Walk<T> {
   readonly bucket: string;
   readonly prefix?: string;
-  /** Keys of which only deletions are left, too. */
+  /** Includes deleted keys. */
   readonly withDeleted: boolean;
-  /** Takes what is here, where too few owners are there to know that it is all. */
+  /** Continues even if too few owners reply to guarantee a complete list. */
   readonly acceptsStale: boolean;
-  /** Ends with a failure where devices are away that may have keys which nobody else has. */
+  /** Fails if offline devices may hold keys that no reachable device has. */
   readonly mustHearAll: boolean;
-  /** Told of those devices. */
+  /** Receives each page, so that the caller can collect its offline devices. */
   readonly onAway?: (page: ListOutcome) => void;
-  /** Others are not read. */
+  /** Selects the keys to read. */
   readonly only?: (entry: IndexEntry) => boolean;
   readonly read: (key: string) => Promise<T>;
 }
@@ -65,11 +66,15 @@ export async function* readKeys<T>(
   }
 }
 
-/** @param isMaybeStale Of some partition too few owners answered: keys may be missing. @param silent Owners that did not. */
+/**
+ * Throws `QUORUM_UNREACHABLE` if a listing may be incomplete.
+ * @param isMaybeStale Too few owners of some partition replied.
+ * @param silent The owners that did not reply.
+ */
 export function mustBeWhole(partial: readonly number[], isMaybeStale = false, silent?: readonly string[]): void {
   const facts = { needed: Math.max(1, partial.length), acks: 0, durable: 0, ...(silent && { silent }) };
   if (partial.length > 0)
-    throw new ApiError('QUORUM_UNREACHABLE', `${partial.length} partitions cannot be reached now.`, facts);
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partitionsUnreachable', { count: String(partial.length) }), facts);
   if (isMaybeStale)
-    throw new ApiError('QUORUM_UNREACHABLE', 'Too few devices are there to be sure that no record is missing.', facts);
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('listMayBeIncomplete'), facts);
 }

@@ -1,31 +1,31 @@
 /**
- * Which keys of an import are new. A page of a list tells it of many, where a read of each key would ask every
- * device for each. The page hears as many owners as such a read, so it knows as much.
+ * Finds out which keys of an import are new. One page of a listing answers this for many keys, whereas reads would
+ * query every owner for each key. A listing consults as many owners as a read, so it is equally reliable.
  *
- *     keys of a wave     a b · d e f g       sorted, as most files are
- *     the page          [a · c d]            up to where it ends: b is new; a and d are read
- *                                            behind it: e, f and g are read
+ *     keys of a batch    a b · d e f g       sorted, as most files are
+ *     the page          [a · c d]            within the page: b is new; a and d are read
+ *                                            beyond it: e, f and g are read
  *
- * A page is good for a few waves. What somebody else writes meanwhile is not overwritten: then both versions stand.
+ * A page is reused for a few batches. A concurrent write is not overwritten: it becomes a sibling.
  */
 import { PARTS_BUCKET, type ListOutcome } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import type { KeyName } from '../contract/index.ts';
 
-/** For fewer keys a page costs as much as it saves. */
+/** With fewer keys, a listing costs as much as it saves. */
 const KEYS_MIN = 8;
 const GOOD_FOR_MS = 2_000;
-/** Waves without a look after one that was of no use: the keys are there already, or lie far apart. */
+/** Batches to skip after a useless listing, where the keys already existed or were far apart. */
 const REST_WAVES = 16;
 
 interface Page {
   readonly bucket: string;
   readonly lookedMs: number;
-  /** It tells of keys behind this, … */
+  /** The exclusive start of the page's key range. */
   readonly after: string;
-  /** … up to this one; `undefined`: to the end. */
+  /** The end of the range; `undefined` at the end of the bucket. */
   readonly to: string | undefined;
-  /** Keys that are there, and those that were called new since. */
+  /** Existing keys, and keys already reported as new. */
   readonly there: Set<string>;
 }
 
@@ -35,13 +35,13 @@ export class NewKeys {
   #page: Page | undefined;
   #restsFor = 0;
 
-  /** @param note Told of each page: it may lack writes of devices that are away. */
+  /** @param note Receives each page, which may lack writes from offline devices. */
   constructor(engine: Engine, note: (page: ListOutcome) => void) {
     this.#engine = engine;
     this.#note = note;
   }
 
-  /** Those of which no device keeps anything, not even a deletion; the others may be there. Tells each key once. */
+  /** Returns the keys that are known to have neither a value nor a tombstone. Reports each key as new only once. */
   async among(names: readonly KeyName[]): Promise<ReadonlySet<KeyName>> {
     const [name] = names;
     if (
@@ -95,7 +95,7 @@ export class NewKeys {
   }
 }
 
-/** Comes before the key, and hardly any other key lies between the two. */
+/** Returns a string that sorts just before the key. */
 function withoutLast(key: string): string {
   return Array.from(key).slice(0, -1).join('');
 }

@@ -1,9 +1,10 @@
-/** The exports and imports of windows that are under way. */
+/** Tracks the exports and imports that windows are running. */
 import { randomBytes } from 'node:crypto';
 import { ApiError } from '../contract/api-error.ts';
 import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../contract/index.ts';
+import { t } from '../shared/messages/errors.ts';
 
-/** A page that is gone asks no more. */
+/** A transfer without calls for this long is stopped, because its page has probably closed. */
 export const FORGOTTEN_AFTER_MS = 60_000;
 /** The same limit as over HTTP: an import may hold a line of 136 MiB. */
 export const WINDOW_TRANSFERS_MAX = 4;
@@ -35,7 +36,7 @@ export class WindowTransfers {
   readonly sheets: OpenTransfers<SheetImport> = new OpenTransfers(this.#isFull);
 }
 
-/** The transfers of one kind, by their id; who is not asked for long is stopped. */
+/** The transfers of one kind, by id. Idle transfers expire. */
 class OpenTransfers<T extends Transfer> {
   readonly #all = new Map<string, { readonly transfer: T; readonly timer: NodeJS.Timeout; isBusy: boolean }>();
   readonly #isFull: () => boolean;
@@ -50,7 +51,7 @@ class OpenTransfers<T extends Transfer> {
 
   /** @throws ApiError `OVERLOADED`. */
   add(transfer: T): { readonly transferId: string } {
-    if (this.#isFull()) throw new ApiError('OVERLOADED', 'Too many exports and imports at once; try again.');
+    if (this.#isFull()) throw new ApiError('OVERLOADED', t.phrase('tooManyTransfers'));
     const id = randomBytes(ID_BYTES).toString('hex');
     const timer = setTimeout(() => {
       if (this.#all.get(id)?.isBusy === true) timer.refresh();
@@ -61,7 +62,7 @@ class OpenTransfers<T extends Transfer> {
     return { transferId: id };
   }
 
-  /** One question at a time; what is done or has failed is over. */
+  /** Runs one step of a transfer, and rejects concurrent steps. A finished or failed transfer is removed. */
   async use<P extends { readonly isDone: boolean }>(id: string, ask: (transfer: T) => Promise<P>): Promise<P> {
     const found = this.#all.get(id);
     if (found === undefined) throw gone();
@@ -73,7 +74,7 @@ class OpenTransfers<T extends Transfer> {
       return part;
     } catch (error) {
       this.#forget(id);
-      // Not waited for: lines that are under way may take their time.
+      // Not awaited, because lines in flight may take long.
       found.transfer.stop().catch(() => undefined);
       throw error;
     } finally {
@@ -97,5 +98,5 @@ class OpenTransfers<T extends Transfer> {
 }
 
 function gone(): ApiError {
-  return new ApiError('NOT_FOUND', 'This export or import is over.');
+  return new ApiError('NOT_FOUND', t.phrase('transferEnded'));
 }

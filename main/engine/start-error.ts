@@ -1,7 +1,7 @@
-/** Why a member could not start, with the exit code that says so. */
+/** A startup failure with its exit code. */
 export class StartError extends Error {
   override readonly name = 'StartError';
-  /** 1 = bad use, 5 = cannot open or reach. */
+  /** 1 for wrong usage, 5 if something cannot be opened or reached. */
   readonly exitCode: 1 | 5;
 
   constructor(exitCode: 1 | 5, message: string) {

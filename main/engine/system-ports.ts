@@ -1,8 +1,8 @@
-/** The real clock and the real chance. */
+/** The engine's clock and randomness ports, backed by the system. */
 import { randomFillSync } from 'node:crypto';
 import type { Clock, Random } from '../../p2p/index.ts';
 
-/** setTimeout takes no longer delay than this. */
+/** The longest delay that `setTimeout` accepts. */
 const DELAY_MAX_MS = 2 ** 31 - 1;
 
 export function systemClock(): Clock & { stop(): void } {
@@ -20,7 +20,7 @@ export function systemClock(): Clock & { stop(): void } {
 
 const POOL_WORDS = 256;
 
-/** Cryptographic, drawn a pool at a time. */
+/** Cryptographically secure. Fills a pool to reduce system calls. */
 export function systemRandom(): Random {
   const pool = new Uint32Array(POOL_WORDS);
   let next = POOL_WORDS;

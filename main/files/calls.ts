@@ -28,6 +28,7 @@ import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
 import { findVersion } from './one-version.ts';
 import { withFallback } from '../engine/offline-fallback.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface WriteHost extends EngineHost {
   readonly session: { readonly files: Files };
@@ -161,7 +162,7 @@ async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promis
     dot,
   );
   const manifest = version && manifestOf(version);
-  if (manifest === undefined) throw new ApiError('NOT_FOUND', 'There is no such version, or it is no file.');
+  if (manifest === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
   const { manifests } = host;
   const [oldest] = manifests.keys();
   if (manifests.size >= CACHED_MANIFESTS_MAX && oldest !== undefined) manifests.delete(oldest);

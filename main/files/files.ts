@@ -16,6 +16,7 @@ import type { OpenedParts } from './opened-parts.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
 import { type KnownPart, type NewPart, Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
 import type { ScarceFiles } from './scarce-files.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface Incoming extends KeyName {
   /** Content type of the file. */
@@ -229,7 +230,7 @@ export class Files {
   async #idOf(name: KeyName, { uploadId, fileId }: OfUpload): Promise<string> {
     const id = fileId ?? (await this.parts.inUse(name, startOfUpload(name, uploadId)));
     if (id === undefined)
-      throw new ApiError('NOT_FOUND', 'Nobody has begun this upload, or it has expired: begin it again.');
+      throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
     return id;
   }
 
@@ -281,7 +282,7 @@ export class Files {
 
   async #mustHaveRoom(): Promise<void> {
     if ((await this.#roomBytes()) <= 0)
-      throw new ApiError('VALUE_TOO_LARGE', 'The disk of this device has no room for the rest of the file.');
+      throw new ApiError('VALUE_TOO_LARGE', t.phrase('diskFullDuringUpload'));
   }
 
   async #mustFit(bytes: number): Promise<void> {
@@ -289,7 +290,7 @@ export class Files {
     if (bytes > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `The file needs ${inMebibytes(bytes)} MiB. The disk of this device has room for ${inMebibytes(Math.max(0, room))} MiB.`,
+        t.phrase('fileExceedsDisk', { size: String(inMebibytes(bytes)), room: String(inMebibytes(Math.max(0, room))) }),
       );
   }
 }
@@ -307,7 +308,7 @@ function tooFewCopies({ hashes }: Manifest, { index, needed, holders }: ScarcePa
   const facts = { needed, acks: holders.length, durable: holders.length };
   return new ApiError(
     'QUORUM_UNREACHABLE',
-    `Part ${index + 1} of ${hashes.length} of this file has ${holders.length} of ${needed} copies so far. Another attempt goes on from there.`,
+    t.phrase('partLacksCopies', { part: String(index + 1), parts: String(hashes.length), copies: String(holders.length), needed: String(needed) }),
     facts,
   );
 }
@@ -319,7 +320,7 @@ function asFarAs({ holders }: ScarcePart, written: WriteResult): WriteResult {
 }
 
 function tooLarge(): ApiError {
-  return new ApiError('VALUE_TOO_LARGE', `A file has at most ${FILE_BYTES_MAX} bytes (2 GiB).`);
+  return new ApiError('VALUE_TOO_LARGE', t.phrase('fileTooLarge', { max: String(FILE_BYTES_MAX) }));
 }
 
 /** What is there need not be stored again. If it turns out to be of another file, the room is looked at while that is written. */

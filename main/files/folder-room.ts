@@ -13,6 +13,7 @@ import type { FolderFiles, KeyName } from '../contract/index.ts';
 import { executePatiently } from '../engine/backoff.ts';
 import { fileFactsOf } from '../formats/manifest.ts';
 import { type Parts, type PartsEngine, sha256 } from './parts.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const PAGE = 1_000;
 const MEGABYTE = 1_000_000;
@@ -47,7 +48,7 @@ export class FolderRoom {
     if (size > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `"${name.bucket}" may have ${inMegabytes(bytesMax)} MB of files. There is room for ${inMegabytes(room)} MB, and this file has ${inMegabytes(size)} MB.`,
+        t.phrase('fileExceedsQuota', { folder: name.bucket, max: inMegabytes(bytesMax), room: inMegabytes(room), size: inMegabytes(size) }),
       );
     return room;
   }

@@ -4,6 +4,7 @@
  */
 import { ApiError } from '../contract/api-error.ts';
 import type { HistoryResult, KeyName, ReadResult, Sibling } from '../contract/index.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface Asked {
   readonly get: (params: KeyName & { readonly r?: 'one' }) => ReadResult | Promise<ReadResult>;
@@ -31,7 +32,7 @@ export function versionIn({ versions, replies, partial }: HistoryResult, dot: st
   const facts = { needed: asked, acks: asked - silent.length, durable: 0, silent };
   throw new ApiError(
     'QUORUM_UNREACHABLE',
-    `Nobody who answered has this version. Devices that may have it did not answer: ${silent.length}.`,
+    t.phrase('versionUnreachable', { count: String(silent.length) }),
     facts,
   );
 }

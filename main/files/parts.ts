@@ -13,12 +13,13 @@ import * as v from 'valibot';
 import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../p2p/index.ts';
 import { expect } from '../engine/answers.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { KeyName } from '../contract/index.ts';
+import type { KeyName, Phrase } from '../contract/index.ts';
 import { executePatiently } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { Turns } from './turns.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export type PartsEngine = Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf'>;
 
@@ -125,9 +126,9 @@ export class Parts {
     const first = await ask(true);
     const isOther = first.kind === 'read' && !first.siblings.some(({ value }) => value !== undefined && isGood(value));
     const outcome = isOther ? await ask(false) : first;
-    const of = `Part ${index + 1} of ${hashes.length} of this file`;
+    const position = { part: String(index + 1), parts: String(hashes.length) };
     if (outcome.kind === 'unreachable')
-      throw new ApiError('QUORUM_UNREACHABLE', `${of} ${this.#whereabouts(outcome.silent ?? [])}`, factsOf(outcome));
+      throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
     const { siblings, replies } = expect(outcome, 'read');
     const good = siblings.find(({ value }) => value !== undefined && isGood(value))?.value;
     if (good !== undefined) {
@@ -135,7 +136,7 @@ export class Parts {
         await this.#kept.opened.keep(id, index, good);
       return Buffer.from(good.buffer, good.byteOffset, good.byteLength);
     }
-    throw new ApiError('QUORUM_UNREACHABLE', `${of} is on none of the devices that can be reached now.`, {
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partOnNoDevice', position), {
       needed: 1,
       acks: 0,
       durable: 0,
@@ -159,7 +160,7 @@ export class Parts {
     const there = new Set(parts.map(({ index, hash }) => partKey(id, index, hash)));
     const lacking = hashes.findIndex((hash, index) => !there.has(partKey(id, index, hash)));
     if (isWhole && lacking >= 0)
-      throw new ApiError('NOT_FOUND', `Part ${lacking + 1} of ${hashes.length} of this file is no longer there.`);
+      throw new ApiError('NOT_FOUND', t.phrase('partGone', { part: String(lacking + 1), parts: String(hashes.length) }));
   }
 
   /** Devices that have a part, of those that answer, how many of them a write of it asks for, and how many are to keep it. */
@@ -397,10 +398,10 @@ export class Parts {
     } while (after !== undefined);
   }
 
-  #whereabouts(silent: readonly string[]): string {
+  #whereabouts(position: { readonly part: string; readonly parts: string }, silent: readonly string[]): Phrase {
     const names = silent.map((member) => this.#engine.nameOf(member) || 'a device without a name');
-    if (names.length === 0) return 'cannot be fetched now.';
-    return `is on devices that cannot be reached now: ${names.join(', ')}.`;
+    if (names.length === 0) return t.phrase('partUnreachable', position);
+    return t.phrase('partOnOfflineDevices', { ...position, names: names.join(', ') });
   }
 }
 

@@ -2,6 +2,7 @@
 import { isIP } from 'node:net';
 import { ADDRESS_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const MULTIADDR = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(?:\/p2p\/([1-9A-HJ-NP-Za-km-z]{40,64}))?\/?$/;
 const HOST_PORT = /^(?:\[([0-9A-Fa-f:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/;
@@ -16,7 +17,7 @@ export function toDialAddress(typed: string): string {
   if (address !== undefined) return address;
   throw new ApiError(
     'BAD_REQUEST',
-    'This is no address of a device. It looks like 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.',
+    t.phrase('invalidAddress'),
   );
 }
 

@@ -5,6 +5,7 @@
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../p2p/bounds.ts';
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/errors.ts';
 
 /** Most names: in one spelling, a byte a character, and none of them a control character. */
 const PLAIN = /^[\x20-\x7e]+$/;
@@ -56,19 +57,19 @@ export function titleError(bytesMax: number): string {
 /** The message where a person's name is not valid. */
 export const PERSON_ERROR = `1 to ${PERSON_BYTES_MAX} bytes of UTF-8 on one line, without characters that control or turn round`;
 
-function toName(text: string, what: string, bytesMin: number, bytesMax: number): string {
-  if (text.length > bytesMax) throw lengthError(what, bytesMin, bytesMax);
+function toName(text: string, kind: string, bytesMin: number, bytesMax: number): string {
+  if (text.length > bytesMax) throw lengthError(kind, bytesMin, bytesMax);
   if (PLAIN.test(text)) return text;
-  if (!isWellFormed(text)) throw new ApiError('BAD_REQUEST', `The ${what} is not well-formed Unicode.`);
+  if (!isWellFormed(text)) throw new ApiError('BAD_REQUEST', t.phrase('malformedName', { kind }));
   const name = text.normalize('NFC');
   const bytes = Buffer.byteLength(name);
-  if (bytes < bytesMin || bytes > bytesMax) throw lengthError(what, bytesMin, bytesMax);
-  if (CONTROL.test(name)) throw new ApiError('BAD_REQUEST', `The ${what} contains a control character.`);
+  if (bytes < bytesMin || bytes > bytesMax) throw lengthError(kind, bytesMin, bytesMax);
+  if (CONTROL.test(name)) throw new ApiError('BAD_REQUEST', t.phrase('controlCharacterInName', { kind }));
   return name;
 }
 
-function lengthError(what: string, bytesMin: number, bytesMax: number): ApiError {
-  return new ApiError('BAD_REQUEST', `A ${what} has ${bytesMin} to ${bytesMax} bytes of UTF-8.`);
+function lengthError(kind: string, bytesMin: number, bytesMax: number): ApiError {
+  return new ApiError('BAD_REQUEST', t.phrase('nameLength', { kind, min: String(bytesMin), max: String(bytesMax) }));
 }
 
 /** No lone surrogate: the text survives UTF-8 and back. */

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
 import { charsetOf, looksWide, markedCharset } from './charset.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const HEAD_BYTES = 4;
 const MARK_BYTES = 3;
@@ -85,7 +86,7 @@ function recoder(charset: string): Recoder {
     } catch {
       throw new ApiError(
         'BAD_REQUEST',
-        `The file is not wholly in ${charset}, as it claims to be: it may be cut off or damaged.`,
+        t.phrase('wrongCharset', { charset }),
       );
     }
   };

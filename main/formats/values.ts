@@ -3,6 +3,7 @@ import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
 import { isWellFormed } from './names.ts';
+import { t } from '../shared/messages/errors.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
@@ -29,16 +30,16 @@ export function decodeValue(value: string, encoding: Encoding): Uint8Array {
 /** @throws ApiError `BAD_REQUEST`. */
 export function toContentType(text: string): string {
   if (CONTENT_TYPE.test(text)) return text;
-  throw new ApiError('BAD_REQUEST', 'A content type has 1 to 255 printable ASCII characters.');
+  throw new ApiError('BAD_REQUEST', t.phrase('invalidContentType'));
 }
 
-export function tooLarge(what = 'value', bytesMax = VALUE_BYTES_MAX): ApiError {
-  return new ApiError('VALUE_TOO_LARGE', `A ${what} has at most ${bytesMax} bytes.`);
+export function tooLarge(kind = 'value', bytesMax = VALUE_BYTES_MAX): ApiError {
+  return new ApiError('VALUE_TOO_LARGE', t.phrase('tooLarge', { kind, max: String(bytesMax) }));
 }
 
 function fromText(value: string): Uint8Array {
   if (value.length > VALUE_BYTES_MAX) throw tooLarge();
-  if (!isWellFormed(value)) throw new ApiError('BAD_REQUEST', 'The value is not well-formed Unicode.');
+  if (!isWellFormed(value)) throw new ApiError('BAD_REQUEST', t.phrase('malformedValue'));
   return Buffer.from(value, 'utf8');
 }
 

@@ -1,4 +1,4 @@
-/** The ways into a team for a device that is in none: making one, or joining with an invite. */
+/** Creates or joins a team. */
 import { ApiError } from '../contract/api-error.ts';
 import type { Params } from '../contract/index.ts';
 import type { NewTeam } from '../team/calls.ts';
@@ -8,6 +8,7 @@ import { mustBeFormer } from '../device/new-identity.ts';
 import type { StartOptions } from '../device/options.ts';
 import type { Seat } from './local-state.ts';
 import type { TeamStay } from './team-lifecycle.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface EnteringInit {
   readonly parts: Parts;
@@ -15,7 +16,7 @@ export interface EnteringInit {
   readonly seat: Seat;
   readonly stay: TeamStay;
   readonly log: Log;
-  /** Keeps who works here; `null`: nobody. */
+  /** Stores the name of the device's user; `null` clears it. */
   readonly namePerson: (person: string | null) => Promise<void>;
 }
 
@@ -23,7 +24,7 @@ const JOIN_TIMEOUT_MS = 20_000;
 
 export class Entering {
   readonly #init: EnteringInit;
-  /** One change of team at a time. */
+  /** Prevents concurrent attempts. */
   #isUnderWay = false;
 
   constructor(init: EnteringInit) {
@@ -40,14 +41,14 @@ export class Entering {
 
   join({ invite, person }: Params<'join'>): Promise<Charter> {
     return this.#enter(person, (identity) => {
-      // Before the invite is used up. One that cannot be read is refused later.
+      // Check this before the invite is consumed. A malformed invite is rejected later.
       const reading = this.#init.parts.readInvite(invite);
       mustBeFormer(this.#former, reading.ok ? reading.teamId : this.#former?.id);
       return this.#askInviter(identity, invite);
     });
   }
 
-  /** @param person Who enters, if it is said; what a refusal leaves is as it was. */
+  /** @param person The user's name. It is stored only if entering succeeds. */
   async #enter(
     person: string | null | undefined,
     makeCharter: (identity: Identity) => Promise<Charter> | Charter,
@@ -56,23 +57,23 @@ export class Entering {
     const wasRemoved = stay.membership()?.status === 'removed';
     const isIn = stay.session !== undefined && !wasRemoved;
     if (isIn || this.#isUnderWay || stay.isLeaving)
-      throw new ApiError('ALREADY_IN_TEAM', 'This device is in a team already.');
+      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     this.#isUnderWay = true;
     try {
-      // Before the invite is used up: a member that nobody can reach would have joined for nothing.
+      // Check the ports before the invite is consumed: joining is useless if peers cannot connect.
       await mustListen(options.listen);
       const identity = wasRemoved ? await parts.newIdentity() : seat.identity;
       const charter = await makeCharter(identity);
-      // Before anything is kept: with a charter that cannot be read the device would not start again.
+      // Verify before storing: with unreadable credentials the device could not start again.
       if (parts.readCharter(charter.bytes, identity) === undefined)
         throw new Error('the charter does not let this device in');
-      // Not before the others have said yes: until then nothing is lost by a refusal.
+      // Replace the identity only after admission, so that a refusal loses nothing.
       if (wasRemoved) {
         await stay.end();
         await seat.becomeAnother(identity);
       }
       await seat.take(charter);
-      // The team is entered already: a disk that does not keep the name is no reason to turn back.
+      // The device has already entered the team, so a failure to store the name is only logged.
       if (person !== undefined)
         await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
       await stay.start(charter);
@@ -84,7 +85,10 @@ export class Entering {
     }
   }
 
-  /** A removed member's store is set aside when it comes back, and its records with it. */
+  /**
+   * The team whose records are in the store. It is irrelevant for a removed member, whose store is archived on
+   * rejoining.
+   */
   get #former(): Seat['former'] {
     return this.#init.stay.session === undefined ? this.#init.seat.former : undefined;
   }
@@ -105,7 +109,7 @@ export class Entering {
       return parts.acceptAdmission(invite, joined.answer, identity);
     } catch (error) {
       log('warn', 'The answer of the inviter is not sound.', { err: error });
-      throw new ApiError('INVITE_REFUSED', 'The answer of the inviter is not sound.');
+      throw new ApiError('INVITE_REFUSED', t.phrase('invalidAdmission'));
     }
   }
 }

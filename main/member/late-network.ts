@@ -1,6 +1,6 @@
 /**
- * The network under a team's core. It takes longer to start than all the rest together, so the core
- * answers from the disk meanwhile, as it does while nobody is near.
+ * Starts the network in the background. That takes longer than the rest of startup, so the engine serves from disk in
+ * the meantime, as it does offline.
  */
 import type { RunningHost } from '../engine/engine.ts';
 
@@ -10,17 +10,17 @@ export class LateNetwork {
   #host: RunningHost | undefined;
   #isOver = false;
 
-  /** @param onStarted Not called once it is to stop. */
+  /** @param onStarted Not called after `stop()`. */
   constructor(start: () => Promise<RunningHost>, onStarted: (host: RunningHost) => void) {
     this.online = start().then((host) => {
       this.#host = host;
       if (!this.#isOver) onStarted(host);
     });
-    // Whoever needs it waits for it, and hears of it then.
+    // Callers that await `online` receive the error.
     this.online.catch(() => undefined);
   }
 
-  /** `undefined` before it runs, and from when it is to stop. */
+  /** `undefined` before the network has started, and after `stop()`. */
   get host(): RunningHost | undefined {
     return this.#isOver ? undefined : this.#host;
   }

@@ -1,4 +1,4 @@
-/** Leaving a team: once this device is out of it, its session ends, and its store makes room for an empty one. */
+/** Leaves a team: once the handoff is complete, ends the session and archives the store. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '../engine/answers.ts';
 import type { LeaveResult } from '../contract/index.ts';
@@ -9,23 +9,23 @@ import type { TeamSession } from './team-session.ts';
 export interface LeavingInit {
   readonly seat: Pick<Seat, 'identity' | 'vacate'>;
   readonly log: Log;
-  /** The session has ended; the store is still that of the team. */
+  /** Called when the session has ended, before the store is archived. */
   readonly onEnded: () => void;
-  /** This device is in no team any more, or its store could not be set aside. */
+  /** Called when archiving the store has finished or failed. */
   readonly onOver: () => void;
 }
 
-/** A leaver goes when its peers have closed the door, which shows that they have heard. */
+/** How long to wait for peers to disconnect, which shows that they know of the departure. */
 const FAREWELL_MS = 5_000;
 const FAREWELL_POLL_MS = 100;
 
 export class Leaving {
   readonly #init: LeavingInit;
-  /** While the team is closed down after leaving. */
+  /** Pending while the session is being closed. */
   #underWay: Promise<string> | undefined;
   /** Settles with the path of the old store once this device has left. */
   #left = departure();
-  /** It leaves without waiting for others to have what is here. */
+  /** True if the device leaves without waiting for the handoff. */
   #isForced = false;
 
   constructor(init: LeavingInit) {
@@ -36,21 +36,21 @@ export class Leaving {
     return this.#underWay !== undefined;
   }
 
-  /** @throws ApiError where this device has to stay. */
+  /** @throws ApiError if this device may not leave. */
   async ask(
     engine: Engine,
     { force, timeoutMs }: { readonly force: boolean; readonly timeoutMs: number },
   ): Promise<LeaveResult> {
     const gone = this.#left.promise;
     expect(await engine.execute({ kind: 'leave', force }), 'departing');
-    // A later call without force takes nothing back.
+    // A later call without `force` does not undo an earlier one.
     this.#isForced ||= force;
     const setAside = await Promise.race([gone, delay(timeoutMs, undefined, { ref: false })]);
     if (setAside !== undefined) return { status: 'left', setAside, waitingFor: [] };
     return { status: 'leaving', setAside: null, waitingFor: engine.leaveWaitsFor() };
   }
 
-  /** @param isUnsure It is not known whether others have all that is in the store. */
+  /** @param isUnsure True if it is unknown whether the handoff was complete. */
   closeDown(session: TeamSession, isUnsure = false): void {
     if (this.#underWay !== undefined) return;
     this.#isForced ||= isUnsure;
@@ -66,7 +66,7 @@ export class Leaving {
     });
   }
 
-  /** Resolves when no team is being closed down any more. */
+  /** Resolves when no shutdown is in progress. */
   async settled(): Promise<void> {
     await this.#underWay?.catch(() => undefined);
   }
@@ -92,7 +92,7 @@ export class Leaving {
   }
 }
 
-/** Nobody may be waiting for it when it fails. */
+/** The promise may reject with no caller waiting, so the rejection is marked as handled. */
 function departure(): PromiseWithResolvers<string> {
   const resolvers = Promise.withResolvers<string>();
   resolvers.promise.catch(() => undefined);

@@ -1,13 +1,13 @@
 /**
- * What a device keeps to have a place in a team: its store, its key and its charter. Nothing of it
- * is ever deleted with the records in it: what makes room is set aside under a name that says why.
+ * The device's persistent state: its store, its key and its team credentials. A store is never deleted. It is archived
+ * under a name that gives the reason:
  *
  *     left      store → store.left-N                                    same key: it may join again
  *     behind    store → store.behind-N                                  same key, same team, empty store
  *     removed   store → store.removed-N, key → identity.key.removed-N   another key: another member
  *
- * The charter stands in the store and in a file beside it, so that a device whose store is lost
- * enters its team again as the member that it was.
+ * The credentials are kept both in the store and in a file beside it, so that a device that loses its store rejoins as
+ * the same member.
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -22,32 +22,32 @@ export interface SeatInit {
   readonly dataDir: string;
   readonly parts: Parts;
   readonly log: Log;
-  /** Open already: its lock keeps a second process out of everything else. */
+  /** Already open. Its lock keeps other processes out of the whole data folder. */
   readonly store: Store;
   readonly key: DeviceKey;
 }
 
-/** Between two attempts to begin a new store. */
+/** Delay between attempts to create a new store. */
 const RETRY_MS = 1_000;
-/** People may have written what is nowhere else. */
+/** An archived store may hold the only copy of some writes. */
 const HOW_TO_READ =
   'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
 
 export class Seat {
-  /** Earlier stores whose records the team may lack. */
+  /** Archived stores whose records the team may lack. */
   readonly setAside: SetAsideStores;
   readonly #init: SeatInit;
   #store: Store;
   #charter: Charter | undefined;
   #former: Team | undefined;
   #warnings: readonly string[] = [];
-  /** The team that was left last, and what is said of it until this device is in it again. */
+  /** The team that was left last, and the warning to show until this device rejoins it. */
   #departure: { readonly team: Team['id'] | undefined; readonly warning: string } | undefined;
-  /** Why there is no store now. */
+  /** Why a new store cannot be created. */
   #obstacle: string | undefined;
   #isOpen = false;
   readonly #stopped = new AbortController();
-  /** The last change of the charter file: changes come one after another. */
+  /** Serializes writes to the credentials file. */
   #writing: Promise<unknown> = Promise.resolve();
 
   private constructor(init: SeatInit) {
@@ -76,7 +76,7 @@ export class Seat {
     return this.#init.key;
   }
 
-  /** `undefined` = no team. */
+  /** `undefined` without a team. */
   get charter(): Charter | undefined {
     return this.#charter;
   }
@@ -86,7 +86,7 @@ export class Seat {
     return this.#former;
   }
 
-  /** News of the store for people. */
+  /** Warnings about the store, for the user. */
   get warnings(): readonly string[] {
     const departures =
       this.#departure === undefined || this.#departure.team === this.#charter?.team.id ? [] : [this.#departure.warning];
@@ -94,17 +94,17 @@ export class Seat {
     return [...obstacles, ...this.#store.identity.warnings, ...this.#warnings, ...departures];
   }
 
-  /** @throws what the store refuses; then this device is in no other team than before. */
+  /** Stores the credentials of a team. @throws if the store rejects the write; the membership is then unchanged. */
   async take(charter: Charter): Promise<void> {
     await this.#store.commit([{ kind: 'meta', name: CHARTER_ROW, bytes: charter.bytes }]);
     this.#charter = charter;
-    // In the team by now, whatever becomes of the copy: it is written again with the records of the team.
+    // The store is authoritative. If this copy fails, `remember` writes it again later.
     await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
       this.#init.log('warn', 'The charter file could not be written.', { err: error }),
     );
   }
 
-  /** Keeps in the file whom this device would have to ask, were its store lost. */
+  /** Saves the member records in the credentials file, so that the device can find its peers after losing its store. */
   async remember(records: readonly MemberRecord[]): Promise<void> {
     await this.#inTurn(async () => {
       if (this.#charter === undefined) return;
@@ -112,11 +112,15 @@ export class Seat {
     });
   }
 
-  /** After leaving: an empty store, no team. @param isOnlyHere Nobody stayed, or others did not wait for its records: they may be nowhere else. @returns where the old store is now. */
+  /**
+   * Archives the store and drops the credentials after leaving a team.
+   * @param isOnlyHere True if the store may hold the only copy of some records.
+   * @returns the path of the archived store.
+   */
   async vacate(isOnlyHere: boolean): Promise<string> {
     const { team } = this.#charter ?? {};
     this.#charter = undefined;
-    // First the file: with it and without its store the device would enter the team again.
+    // Remove the file first. With the file and an empty store, the device would rejoin the team.
     await this.#inTurn(() => removeFile(this.#charterPath));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
@@ -127,7 +131,7 @@ export class Seat {
     return aside;
   }
 
-  /** After a removal, once another team or an inviter has taken `identity` in. */
+  /** Archives the store and key of a removed member, after a team has admitted the new `identity`. */
   async becomeAnother(identity: Identity): Promise<void> {
     const { team } = this.#charter ?? {};
     const aside = await this.#offerStore('removed', team?.name ?? null);
@@ -138,7 +142,10 @@ export class Seat {
     ];
   }
 
-  /** The store holds what the team has deleted and forgotten: the device begins anew in its team. @param writes May be in it alone. */
+  /**
+   * Restarts in the same team with an empty store, because the old one holds values whose tombstones were collected.
+   * @param writes Writes that may exist only in the old store.
+   */
   async beginAnew(writes: readonly WritesOfActor[]): Promise<void> {
     const { team } = this.#charter ?? {};
     this.#charter = undefined;
@@ -154,7 +161,7 @@ export class Seat {
     ];
   }
 
-  /** Whoever waits for a new store is told that there is none. */
+  /** Aborts the attempts to create a new store. */
   stopTrying(): void {
     this.#stopped.abort();
   }
@@ -190,14 +197,14 @@ export class Seat {
     return done;
   }
 
-  /** Its records may be nowhere else. @param writes If there are any, only these. */
+  /** Archives the store and offers its records for import. @param writes Limits the offer to these writes. */
   async #offerStore(why: string, team: string | null, writes?: readonly WritesOfActor[]): Promise<string> {
     const { keys, hints, isCounted } = this.#store.counts();
     const note =
       writes === undefined
         ? { team, isDone: isCounted && keys === 0 && hints.size === 0 }
         : { team, isDone: writes.length === 0, writes };
-    // Without it they would not be offered.
+    // Without the note, the records would not be offered.
     await this.#untilDone(() => this.setAside.note(STORE_DIR, note));
     const aside = await this.#freshStore(why);
     await this.setAside.look();
@@ -214,7 +221,10 @@ export class Seat {
     return aside;
   }
 
-  /** A device without a store can do nothing, so what a full disk refuses is tried until there is room. A start fails instead, and says why. */
+  /**
+   * Retries a step until it succeeds, for example once a full disk has space, because the device cannot work without a
+   * store. During startup, fails instead.
+   */
   async #untilDone<Result>(step: () => Promise<Result>): Promise<Result> {
     for (;;) {
       try {

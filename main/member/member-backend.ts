@@ -1,4 +1,4 @@
-/** All that clients ask of this member, handed to whoever does it: the `Backend` of the API. */
+/** Implements the API's `Backend` by delegating to the member's components. */
 import { join } from 'node:path';
 import { expect, toIso } from '../engine/answers.ts';
 import type { MemberId, StoreCounts } from '../../p2p/index.ts';
@@ -39,6 +39,7 @@ import type { SetAsideStores } from '../backup/archive.ts';
 import { removedPhrase } from '../team/status-messages.ts';
 import { TeamStay } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface DeskInit {
   readonly parts: Parts;
@@ -46,23 +47,23 @@ export interface DeskInit {
   readonly seat: Seat;
   readonly names: OwnNames;
   readonly phones: PhoneDesk;
-  /** Where this device stands, as its record says it. */
+  /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
-  /** `undefined` where nobody can ask one. */
+  /** `undefined` if no keychain is available. */
   readonly keychain: Keychain | undefined;
   readonly version: string;
   readonly log: Log;
 }
 
 export interface TeamDesk extends Backend {
-  /** HTTP is served at this address from now on. */
+  /** Records the address of the HTTP server. */
   servesAt(http: string): void;
-  /** Once other devices can be reached, where there is a team. Rejects when an address cannot be listened on. */
+  /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Goes on in the team that the seat knows, if any. */
+/** Creates the backend, and resumes the stored team if there is one. */
 export async function openTeamDesk(init: DeskInit): Promise<TeamDesk> {
   const desk = new Desk(init);
   await desk.resume();
@@ -81,7 +82,6 @@ class Desk implements TeamDesk {
   readonly #newcomer: Newcomer;
   readonly #stay: TeamStay;
   readonly #entering: Entering;
-  /** The last change of the names. */
   #renaming: Promise<unknown> = Promise.resolve();
   #http: string | undefined;
 
@@ -218,7 +218,7 @@ class Desk implements TeamDesk {
     return this.#stay.session?.keptAddresses() ?? [];
   }
 
-  /** One change after the other: each begins with the names that the one before left. */
+  /** Changes are serialized, because each builds on the previous names. */
   rename(change: NameChange): Promise<void> {
     const done = this.#renaming.then(() => this.#rename(change));
     this.#renaming = done.catch(() => undefined);
@@ -234,7 +234,7 @@ class Desk implements TeamDesk {
   }
 
   newcomer(): Newcomer {
-    if (this.#stay.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', 'This device is in a team already.');
+    if (this.#stay.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     return this.#newcomer;
   }
 
@@ -245,7 +245,7 @@ class Desk implements TeamDesk {
 
   readInvite(invite: string): InviteFacts {
     const reading = this.#init.parts.readInvite(invite);
-    if (!reading.ok) throw new ApiError('INVITE_INVALID', reading.message);
+    if (!reading.ok) throw new ApiError('INVITE_INVALID', t.phrase('inviteInvalid', { reason: reading.message }));
     const { teamId, teamName, inviter, expiresAt } = reading;
     return { teamId, teamName, inviter, words: memberWords(inviter), expiresAt: toIso(expiresAt) };
   }
@@ -275,7 +275,7 @@ class Desk implements TeamDesk {
       await names.keep(change);
     } catch (error) {
       this.#init.log('warn', 'The names could not be kept.', { err: error });
-      throw new ApiError('STORE_READ_ONLY', 'The name counts now, but the disk did not keep it for the next start.');
+      throw new ApiError('STORE_READ_ONLY', t.phrase('nameNotSaved'));
     }
   }
 }

@@ -1,7 +1,6 @@
 /**
- * The composition root: one member process. The store's lock comes first (it keeps a second
- * process out of everything else), then identity, then, if there is a team, the network and the
- * core, and at last the doors through which clients come in.
+ * The composition root of a member process. It takes the store's lock first, which keeps other processes out. Then it
+ * loads the identity, starts the engine and the network if there is a team, and finally opens the client endpoints.
  */
 import { chmod } from 'node:fs/promises';
 import { readFileSync } from 'node:fs';
@@ -51,20 +50,20 @@ export interface ReadyLine {
 }
 
 export interface Member {
-  /** As it is now: the addresses are there once it is online. */
+  /** The current values. `listen` is empty until the member is online. */
   readonly ready: ReadyLine;
   readonly dispatch: Dispatch;
-  /** Once other devices can be reached. Rejects when the network cannot start: the member is of no use then. */
+  /** Resolves when the network has started. A rejection is fatal for the member. */
   readonly online: Promise<void>;
-  /** Clean end; further calls wait for the same one. */
+  /** Shuts down cleanly. Repeated calls return the same promise. */
   stop(): Promise<void>;
 }
 
-// The same relative places from `main/member/` and from the bundle in `dist/main/`.
+// These relative paths hold both from `main/member/` and from the bundle in `dist/main/`.
 const PACKAGE_FILE = new URL('../../package.json', import.meta.url);
 const INTERFACE_DIR = fileURLToPath(new URL('../../dist/renderer', import.meta.url));
 
-/** @param asking Who opens the device's key, where it is encrypted. @throws StartError with the exit code. */
+/** @param asking Unlocks the device's key if it is encrypted. @throws StartError with the exit code. */
 export async function startMember(
   options: StartOptions,
   log: Log,
@@ -158,7 +157,7 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
   }
 }
 
-/** `--create-team` and `--join` at a later start, in a team already, change nothing; after a removal they do. */
+/** Applies `--create-team` or `--join`. They have no effect on a current member, but do on a removed one. */
 async function enterTeam(
   desk: TeamDesk,
   options: StartOptions,
@@ -188,7 +187,7 @@ async function enterTeam(
     else await desk.join({ invite: wanted });
   } catch (error) {
     if (isOut) {
-      // The invite of long ago stands in a service's settings: no reason to keep its owner from the data.
+      // A service may still be configured with an old invite. Start anyway, so that the owner can reach the data.
       log('warn', 'This device was removed from its team, and did not get into another.', { err: error });
       return;
     }
@@ -207,7 +206,7 @@ interface Doors {
   readonly opened: (() => Promise<void>)[];
 }
 
-/** The socket for the CLI, and HTTP over TCP when it is asked for. */
+/** Opens the socket for the command line, and HTTP over TCP if configured. */
 async function openDoors({
   options,
   dispatch,
@@ -237,7 +236,7 @@ async function openDoors({
   const listenAt = (at: number): Promise<HttpServer> =>
     startHttp({ ...shared, listen: { host, port: at }, guard: (bound) => tcpGuard({ host, port: bound, token }) });
   try {
-    // Something else may take a port in the moment after it was found free.
+    // Another process may take the port between the check and the bind.
     const http =
       port === 0 ? await listenAt(await keptPort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
     opened.push(() => http.stop());

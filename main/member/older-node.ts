@@ -1,6 +1,6 @@
 /**
- * Node 20 lacks one function that the member and libp2p call. Electron and later Nodes have it: there
- * this does nothing. Import it before anything that starts a member.
+ * Polyfills `Promise.withResolvers`, which the member and libp2p use and Node 20 lacks. Import this before anything
+ * that starts a member.
  */
 function withResolvers<T>(): PromiseWithResolvers<T> {
   let settle: Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'> | undefined;
@@ -9,6 +9,6 @@ function withResolvers<T>(): PromiseWithResolvers<T> {
   return { promise, ...settle };
 }
 
-// The types promise it, as they are those of Node 24.
+// The type definitions are those of Node 24, where the method always exists.
 const known: { withResolvers?: typeof withResolvers } = Promise;
 known.withResolvers ??= withResolvers;

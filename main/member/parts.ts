@@ -1,7 +1,4 @@
-/**
- * The real parts of a member, bound to what the composition root asks for: storage, libp2p and the
- * engine meet here and nowhere else.
- */
+/** Implements `Parts`. This is the only module that connects storage, libp2p and the engine. */
 import {
   DEFAULT_CONFIG,
   Driver,
@@ -22,14 +19,15 @@ import type { NetLog } from '../../p2p/libp2p/log.ts';
 import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../storage/index.ts';
-import { joinAdvice } from '../formats/dial-messages.ts';
+import { joinAdvicePhrase } from '../formats/dial-messages.ts';
 import { admitJoiner, asReturning, decodeCharter, encodeCharter } from '../device/team-credentials.ts';
 import type { CharterFacts } from '../device/team-credentials.ts';
 import type { Charter, Engine, Identity, Log, Membership, MembershipInit, Parts } from '../engine/engine.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
 import { systemClock, systemRandom } from '../engine/system-ports.ts';
+import { t } from '../shared/messages/errors.ts';
 
-/** Key pairs of the identities given out, which only the network needs. */
+/** Maps each signer to its key pair, which only the network needs. */
 const netIdentities = new WeakMap<Signer, NetIdentity>();
 
 const fixedParts: Omit<Parts, 'openMembership'> = {
@@ -80,7 +78,7 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
     return charterOf(facts);
   },
 
-  // libp2p is most of a member's code: the core answers before it is read.
+  // libp2p is most of the member's code. Loading it lazily lets the engine start first.
   startHost: async (init) =>
     (await import('../../p2p/libp2p/host.ts')).startHost({
       ...init,
@@ -132,11 +130,11 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
         return {
           ok: false,
           code: error.code,
-          message: `${error.message} ${joinAdvice(error.outcome, process.platform)}`,
+          message: t.phrase('inviterUnreachable', { reason: error.message, advice: joinAdvicePhrase(error.outcome, process.platform) }),
         };
       }
       if (error instanceof InviteInvalidError || error instanceof JoinError)
-        return { ok: false, code: error.code, message: error.message };
+        return { ok: false, code: error.code, message: t.phrase(error.code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', { reason: error.message }) };
       throw error;
     }
   },
@@ -144,7 +142,7 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
 
 export const realParts = partsWith(DEFAULT_CONFIG);
 
-/** @param config Of the engine. Another one than the default is for tests, which have no month to wait. */
+/** @param config The engine's configuration. Tests override it to shorten month-long timeouts. */
 export function partsWith(config: NodeConfig): Parts {
   return { ...fixedParts, openMembership: (init) => openMembership(init, config) };
 }
@@ -174,7 +172,7 @@ async function openMembership(
     driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
   const engine: Engine = {
     execute: (command) => driver.execute(command),
-    // A part of a file is no news of its own.
+    // File parts are internal, so their changes are not reported.
     onNotice: (handler) =>
       driver.onNotice((notice) => {
         if (!('bucket' in notice) || notice.bucket !== PARTS_BUCKET) handler(notice);

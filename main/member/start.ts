@@ -1,4 +1,4 @@
-/** `ringleaf start`: one member in the foreground, until it is told to stop. */
+/** `ringleaf start`: runs a member in the foreground until it receives a signal. */
 import './older-node.ts';
 import { spawn } from 'node:child_process';
 import { openLog } from '../engine/log.ts';
@@ -9,11 +9,11 @@ import { parseStartOptions, type StartOptions } from '../device/options.ts';
 import { realParts } from './parts.ts';
 import { StartError } from '../engine/start-error.ts';
 
-/** A stop that hangs must not keep the process: the store survives a kill. */
+/** Exit even if shutdown hangs. The store is crash-safe. */
 const STOP_DEADLINE_MS = 10_000;
 const DAY_MS = 86_400_000;
 
-/** Runs to the end. @returns the exit code. */
+/** Resolves with the exit code when the member has stopped. */
 export async function start(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,
@@ -23,7 +23,7 @@ export async function start(
   const stopAsked = new Promise<void>((resolve) => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
   });
-  // While it joins, it may wait for nothing but a time-out, and those of `AbortSignal` do not keep a process.
+  // While joining, only an `AbortSignal` timeout may be pending, and that does not keep the process alive.
   const alive = setInterval(() => undefined, DAY_MS);
   try {
     const options = optionsWithDoor(parseStartOptions(argv, env));
@@ -56,7 +56,7 @@ export async function start(
   }
 }
 
-/** A browser needs something to open. */
+/** `--open` implies an HTTP server. */
 function optionsWithDoor(options: StartOptions): StartOptions {
   return options.open && options.http === undefined ? { ...options, http: { host: '127.0.0.1', port: 0 } } : options;
 }
@@ -69,7 +69,7 @@ function openBrowser(url: string): void {
   const child = spawn(command, args, { stdio: 'ignore', detached: true });
   const offer = (): void => void process.stderr.write(`ringleaf: no browser could be opened; go to ${url}\n`);
   child.on('error', offer);
-  // Where there is no display the program is there and fails.
+  // Without a display, the opener starts but exits with an error.
   child.on('exit', (code) => code !== 0 && offer());
   child.unref();
 }

@@ -1,6 +1,7 @@
-/** This device in its team, from its start there until it has left: one session at a time, and what ends it. */
+/** Manages this device's team session, from joining or resuming until leaving. At most one session runs at a time. */
 import type { TraceEvent, WritesOfActor } from '../../p2p/index.ts';
-import { ApiError, noTeam } from '../contract/api-error.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { noTeam } from '../engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../contract/index.ts';
 import type { ActivityLog } from '../status/activity.ts';
 import type { Charter, Log, Parts, Profile } from '../engine/engine.ts';
@@ -16,15 +17,15 @@ export interface StayInit {
   readonly options: StartOptions;
   readonly seat: Seat;
   readonly names: OwnNames;
-  /** Where this device stands, as its record says it. */
+  /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   readonly version: string;
   readonly log: Log;
   readonly activity: ActivityLog;
   readonly trace: (event: TraceEvent) => void;
-  /** Somebody wants to be let in, or no more. */
+  /** Called when the pairing state changes. */
   readonly onDoor: () => void;
-  /** The core of a team answers. */
+  /** Called when the team's engine is ready. */
   readonly onStarted: () => void;
 }
 
@@ -34,7 +35,7 @@ export class TeamStay {
   readonly #handlers = new Set<() => void>();
   #session: TeamSession | undefined;
   #status: string | undefined;
-  /** While an old store makes room. */
+  /** Pending while a stale store is being replaced. */
   #renewing: Promise<void> | undefined;
   #isStopped = false;
 
@@ -70,7 +71,7 @@ export class TeamStay {
     return this.#session && standingOf(this.#session.engine);
   }
 
-  /** The session of a member that takes part. @throws ApiError `NO_TEAM`, also once it was removed. */
+  /** Like `present`, but also throws `NO_TEAM` if this device was removed. */
   get belonging(): TeamSession {
     const { present } = this;
     const standing = standingOf(present.engine);
@@ -78,7 +79,7 @@ export class TeamStay {
     return present;
   }
 
-  /** Goes on in the team that the seat knows, if any. */
+  /** Starts a session for the stored team, if there is one. */
   async resume(): Promise<void> {
     const { charter } = this.#init.seat;
     if (charter !== undefined) await this.start(charter);
@@ -109,11 +110,11 @@ export class TeamStay {
       activity.notice(notice);
       if (notice.kind === 'members') this.#look();
     });
-    // The program ended before the store was set aside: it is not known any more whether others have all that is in it.
+    // The process ended before the store was archived, so it is unknown whether the handoff was complete.
     if (this.#status === 'left') this.#closeDown(session, true);
   }
 
-  /** Of a removed member, which is about to be another one. */
+  /** Ends the session of a removed member that is about to take a new identity. */
   async end(): Promise<void> {
     const former = this.#session;
     this.#session = undefined;
@@ -124,7 +125,7 @@ export class TeamStay {
     return this.#leaving.ask(this.belonging.engine, choice);
   }
 
-  /** Calls back when this device enters a team or goes out of it. */
+  /** Subscribes to this device entering or leaving a team. */
   onTeam(handler: () => void): () => void {
     this.#handlers.add(handler);
     return () => void this.#handlers.delete(handler);
@@ -142,7 +143,10 @@ export class TeamStay {
     await this.#session?.stop();
   }
 
-  /** With an empty store, as the same member: what it held may have been deleted and forgotten. */
+  /**
+   * Restarts as the same member with an empty store, because the old one may hold values whose tombstones were
+   * collected.
+   */
   #beginAnew(writes: readonly WritesOfActor[]): void {
     const session = this.#session;
     if (session === undefined || this.#isStopped || this.isLeaving) return;
@@ -156,7 +160,7 @@ export class TeamStay {
       .finally(() => this.tell());
   }
 
-  /** Acts on a change of this device's place in its team. */
+  /** Reacts to a change of this device's membership status. */
   #look(): void {
     const session = this.#session;
     const status = session?.engine.standing().status;

@@ -1,8 +1,9 @@
-/** A member in its team: the core on the real ports, and the network under it. */
+/** Starts and stops everything that a member runs while it is in a team: the engine, the network and the features. */
 import { addressesToTell, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
 import { toIso } from '../engine/answers.ts';
-import { ApiError, noTeam } from '../contract/api-error.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
 import type { NewInvite } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
@@ -21,18 +22,19 @@ import { LateNetwork } from './late-network.ts';
 import { LettingIn } from '../team/pairing-host.ts';
 import { type ListenPlan, mustListen, planListening } from '../device/listen-ports.ts';
 import type { StartOptions } from '../device/options.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface TeamSession extends TeamServices {
   readonly charter: Charter;
   readonly engine: Engine;
-  /** Once other devices can be reached. Rejects when an address cannot be listened on. */
+  /** Resolves when the network has started. Rejects if an address cannot be bound. */
   readonly online: Promise<void>;
   addresses(): readonly string[];
   readonly search: Pick<Search, 'find'>;
   readonly merging: Pick<MergingItself, 'merge'>;
   readonly files: Files;
   invite(expiresInMs: number): Promise<NewInvite>;
-  /** `null` for who was removed, and before it runs. */
+  /** `null` before the network has started, and after this device was removed. */
   network(): NetworkFacts | null;
   stop(): Promise<void>;
 }
@@ -47,27 +49,27 @@ export interface SessionInit {
   readonly options: StartOptions;
   readonly log: Log;
   readonly trace: (event: TraceEvent) => void;
-  /** The store is older than what the team has forgotten: it has to make room for an empty one. */
+  /** Called if the store predates tombstones that the team has collected, and must be archived. */
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
-  /** Somebody wants to be let in, or no more. */
+  /** Called when the pairing state changes. */
   readonly onDoor: () => void;
-  /** Records of the team changed: kept outside the store. */
+  /** Saves changed member records outside the store. */
   readonly remember: (records: readonly MemberRecord[]) => Promise<void>;
 }
 
-/** Addresses in an invite: more make the text long, not better. */
+/** More addresses would only make the invite longer. */
 const INVITE_ADDRESSES_MAX = 8;
-/** Other members in an invite, an address each: they know where its maker is once that has moved. */
+/** An invite lists one address for each of these other members, which can locate the inviter if it has moved. */
 const INVITE_NEIGHBOURS_MAX = 2;
-/** For whoever was let in a moment ago, and joins at once. */
+/** Lifetime of an invite issued by pairing, which is used immediately. */
 const INVITE_AT_DOOR_MS = 2 * 60_000;
-/** How often this machine's own addresses are looked at. A laptop that changes its network is found again after this. */
+/** How often local addresses are polled, so that peers find a laptop again after it changes networks. */
 const ADDRESS_POLL_MS = 3_000;
 const REMEMBER_MS = 2_000;
-/** Addresses that people try at once. */
+/** Concurrent dials requested by the user. */
 const DIALS_MAX = 4;
 
-/** Returns when the core answers; the network starts meanwhile. */
+/** Resolves when the engine is ready. The network starts in the background. */
 export async function startSession(init: SessionInit): Promise<TeamSession> {
   const { parts, charter, identity, store } = init;
   const invites = new Invites(store, Date.now);
@@ -101,7 +103,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     engine.onNotice(() => leaveNetworkIfRemoved()),
   ];
   const began = (host: RunningHost): void => membership.attach(host.transport, host.addresses());
-  // Whoever was removed has nobody to talk to.
+  // Peers reject a removed member, so it needs no network.
   if (engine.standing().status !== 'removed') network = new LateNetwork(start, began);
   const stopNetwork = async (): Promise<void> => {
     const running = network;
@@ -187,24 +189,24 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       await search.stop();
       await engine.stop();
       await stopNetwork();
-      // Whoever ends this session to begin another one has to get there, also with a full disk.
+      // A full disk must not prevent the caller from starting the next session.
       if (engine.standing().status !== 'left')
         await init.remember(membership.records()).catch((error: unknown) => unwritten(init, error));
     },
   };
 }
 
-/** @throws ApiError where nobody could be let in. */
+/** @throws ApiError if this member cannot accept pairing. */
 function hostAtDoor({ options }: SessionInit, engine: Engine, host: RunningHost | undefined): RunningHost {
   const { quarantine } = engine.condition();
   const { status } = engine.standing();
   if (host === undefined || (status !== 'up' && status !== 'joining'))
-    throw new ApiError('NO_TEAM', 'This device lets nobody in any more: it is on its way out of its team.');
-  if (quarantine !== undefined) throw new ApiError('QUARANTINED', quarantine);
+    throw new ApiError('NO_TEAM', t.phrase('pairingWhileLeaving'));
+  if (quarantine !== undefined) throw new ApiError('QUARANTINED', t.phrase('quarantined', { reason: quarantine }));
   if (!options.mdns)
     throw new ApiError(
       'MDNS_OFF',
-      'Nobody nearby can find this device: it was started with --no-mdns. Use an invitation link.',
+      t.phrase('pairingWithoutMdns'),
     );
   return host;
 }
@@ -233,7 +235,7 @@ async function joinNetwork(
       bootNonce: store.identity.bootNonce,
       join: {
         async redeem(inviteId, provesSecret, joiner, request) {
-          // The other copy of this folder holds the same invites: each is for one device.
+          // A clone of this data folder holds the same invites, and each may admit only one device.
           if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
           const asks = membership.mayAdmit(joiner);
           if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again')))
@@ -243,7 +245,7 @@ async function joinNetwork(
         },
       },
     });
-  // Something else may take a port in the moment after it was found free.
+  // Another process may take the port between the check and the bind.
   return listenAt(listen).catch(() => listenAt(options.listen));
 }
 
@@ -266,7 +268,7 @@ function withoutPeer(address: string): string {
   return address.replace(/\/p2p\/[^/]*$/, '');
 }
 
-/** Those that a member told last. */
+/** The addresses in this member's latest record. */
 function addressesOf({ signer }: Identity, records: readonly MemberRecord[]): readonly string[] {
   return records.find(({ member }) => member === signer.member)?.addresses ?? [];
 }
@@ -274,7 +276,7 @@ function addressesOf({ signer }: Identity, records: readonly MemberRecord[]): re
 /** Addresses with these outcomes can never lead to a member, and are not tried again. */
 const HOPELESS: readonly DialOutcome[] = ['turned-away', 'other-peer', 'not-ringleaf', 'self', 'no-address'];
 
-/** Addresses that a person gives while the member runs. */
+/** Dials and forgets addresses that the user enters. */
 function dialling(
   { log, options }: SessionInit,
   kept: KeptAddresses,
@@ -290,7 +292,7 @@ function dialling(
       const host = running()?.host;
       if (host === undefined) throw noTeam();
       if (underWay >= DIALS_MAX)
-        throw new ApiError('OVERLOADED', 'Other addresses are being tried; try this one in a moment.');
+        throw new ApiError('OVERLOADED', t.phrase('tooManyDials'));
       underWay += 1;
       try {
         const { outcome, member = null } = await host.reach(address);
@@ -309,7 +311,7 @@ function dialling(
       running()?.host?.forget(address);
       await kept.forget(address).catch((error: unknown) => {
         if (error instanceof StoreReadOnlyError)
-          throw new ApiError('STORE_READ_ONLY', 'The disk refuses: at the next start the address is dialled again.');
+          throw new ApiError('STORE_READ_ONLY', t.phrase('addressNotForgotten'));
         throw error;
       });
     },
@@ -331,7 +333,9 @@ async function keepOrForget(
   return true;
 }
 
-/** A machine that has lost its network is still best looked for where it was. */
+/**
+ * Announces address changes. If only loopback remains, the last addresses are kept, since the machine may return there.
+ */
 function watchAddresses(addresses: () => readonly string[], moved: (addresses: readonly string[]) => void): () => void {
   let isLocalTeam: boolean | undefined;
   const timer = setInterval(() => {
@@ -348,7 +352,7 @@ function isLoopback(address: string): boolean {
   return address.startsWith('/ip4/127.') || address.startsWith('/ip6/::1/');
 }
 
-/** A while after a change, and nothing when nothing changed. */
+/** Saves the member records shortly after they change. */
 function keepRecords(init: SessionInit, { engine, records }: Membership): () => void {
   let kept = '';
   let timer: NodeJS.Timeout | undefined;
@@ -360,7 +364,7 @@ function keepRecords(init: SessionInit, { engine, records }: Membership): () => 
     if (now === kept || engine.standing().status === 'left') return;
     kept = now;
     init.remember(records()).catch((error: unknown) => {
-      // Whatever changes next, it is written then.
+      // Retry at the next change.
       kept = '';
       unwritten(init, error);
     });

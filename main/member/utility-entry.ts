@@ -1,11 +1,10 @@
 /**
- * Where the desktop's member begins. V8 keeps what it has compiled of the member's code in the data
- * folder, so that later starts read that instead of compiling it again.
+ * The entry point of the desktop app's member. It keeps V8's compile cache in the data folder to speed up later starts.
  */
 import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 
-/** Node has it from 22.1 on. Without it, or where the disk refuses, a start takes longer and is the same. */
+/** Available from Node 22.1. Without the cache, startup is only slower. */
 const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
 const at = process.argv.indexOf('--data-dir');
 const dataDir = at < 0 ? undefined : process.argv[at + 1];

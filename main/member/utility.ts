@@ -1,4 +1,4 @@
-/** The member as Electron's utilityProcess: clients come as MessagePorts, the parent says stop. */
+/** Runs the member as an Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
 import { openSession } from '../api/socket/frames.ts';
 import { KeychainAtParent } from '../device/keychain-at-parent.ts';
 import { openLog } from '../engine/log.ts';
@@ -23,7 +23,7 @@ interface ParentPort {
   postMessage(message: unknown): void;
 }
 
-/** Eight times what a client takes before it says so; some 100 kB, and 32 MiB were each about a key with the largest context. */
+/** Eight times the client's acknowledgement interval. Typically about 100 kB, and 32 MiB with the largest contexts. */
 const EVENTS_UNTAKEN_MAX = 512;
 const ORPHAN_CHECK_MS = 1_000;
 const STOP_DEADLINE_MS = 8_000;
@@ -61,7 +61,7 @@ async function main(): Promise<void> {
     const member = await running;
     const { event: type, ...ready } = member.ready;
     parent.postMessage({ type, ...ready });
-    // A window shows what is on the disk before anybody can be reached.
+    // `ready` is sent first, so that the window can show local data before the network is up.
     await member.online;
   } catch (error) {
     fail(parent, error);
@@ -102,7 +102,7 @@ async function stop(running: Promise<Member>): Promise<void> {
   process.exit(0);
 }
 
-/** A parent that was killed says nothing; being handed to another parent tells. */
+/** A killed parent sends no message, so detect it by the change of the parent's pid. */
 function exitWithParent(running: Promise<Member>): void {
   const parentPid = process.ppid;
   setInterval(() => {

@@ -17,6 +17,7 @@ import type {
   Status,
   TeamInfo,
 } from '../contract/index.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
   readonly session: { readonly files: Files };
@@ -91,12 +92,8 @@ export function hintRoomFrom(
   };
 }
 
-export function roomWarning({ bytes, isFull }: Status['hintRoom']): readonly string[] {
-  if (!isFull) return [];
-  return [
-    `This device keeps ${Math.ceil(bytes / MEBIBYTE)} MiB for devices that are away, as much as it may, and takes no more of others' changes for them. ` +
-      'What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.',
-  ];
+export function roomWarning({ bytes, isFull }: Status['hintRoom']): readonly Text[] {
+  return isFull ? [t.phrase('hintsFull', { size: String(Math.ceil(bytes / MEBIBYTE)) })] : [];
 }
 
 export function scrubFrom(engine: Pick<Engine, 'scrub'> | undefined): ScrubInfo {

@@ -28,6 +28,7 @@ import { flag, hexId, integer, noParams, optional, person, text, timeoutMs, titl
 import type { Invites } from './invites.ts';
 import type { Newcomer } from './pairing-guest.ts';
 import type { LettingIn } from './pairing-host.ts';
+import { t } from '../shared/messages/errors.ts';
 
 export interface TeamHost extends EngineHost {
   readonly memberId: MemberId;
@@ -111,7 +112,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     async handle(host, { member }) {
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
       const removed = listMembers(host).find((one) => one.memberId === member);
-      if (removed === undefined) throw new ApiError('NOT_FOUND', 'No member of the team has this id.');
+      if (removed === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchMember'));
       return removed;
     },
   },

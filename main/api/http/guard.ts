@@ -17,7 +17,6 @@ export interface Guard {
   checkGivenToken(token: string | undefined): void;
 }
 
-/** For a TCP listener on `host:port`. */
 export function tcpGuard(init: { readonly host: string; readonly port: number; readonly token: string }): Guard {
   const expected = Buffer.from(init.token);
   const checkGivenToken = (token: string | undefined): void => {

@@ -11,7 +11,6 @@ export interface Listener {
   stop(): Promise<void>;
 }
 
-/** What is served on a listener. */
 export interface Serving {
   /** Whatever it throws is answered as an error. */
   request(request: IncomingMessage, response: ServerResponse): Promise<void>;

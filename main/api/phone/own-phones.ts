@@ -3,7 +3,8 @@
  * adds one, and nothing does once the last key is void or taken back: the list of phones is the switch.
  */
 import * as v from 'valibot';
-import { ApiError, noTeam } from '../../contract/api-error.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { noTeam } from '../../engine/call.ts';
 import type { NewPhone, PhoneInfo, Phones } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { PhoneDesk } from '../../contract/index.ts';
@@ -15,6 +16,7 @@ import { type Door, type Entered, NO_KEY, openDoor, type PhoneKey } from './phon
 import { lanHosts } from './lan-hosts.ts';
 import { phoneDispatch } from './phone-dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
+import { t } from '../../shared/messages/errors.ts';
 
 export interface OwnPhonesInit {
   /** The file as it was kept last. */
@@ -119,7 +121,7 @@ export class OwnPhones implements PhoneDesk {
   async add({ name, host }: { readonly name: string; readonly host?: string }): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull)
-      throw new ApiError('OVERLOADED', 'There are too many phones. Take back the keys of those that are not used.');
+      throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
     const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
       // Where it was before, for the phones that are in already.
       void this.#settle();
@@ -134,7 +136,7 @@ export class OwnPhones implements PhoneDesk {
   async remove(phoneId: string): Promise<Phones> {
     // Its pages first: they may still say that nobody types there any more.
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
-    if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', 'There is no such phone.');
+    if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
     this.#tell();
     try {
       await this.#keep();
@@ -142,7 +144,7 @@ export class OwnPhones implements PhoneDesk {
       this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
       throw new ApiError(
         'STORE_READ_ONLY',
-        'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+        t.phrase('phoneRemovalNotSaved'),
       );
     }
     await this.#settle();
@@ -215,7 +217,7 @@ export class OwnPhones implements PhoneDesk {
     if (chosen === undefined)
       throw new ApiError(
         'BAD_REQUEST',
-        'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
+        t.phrase('noNetworkForPhones'),
       );
     return chosen;
   }
@@ -255,7 +257,7 @@ export class OwnPhones implements PhoneDesk {
         this.#trouble = trouble;
         this.#tell();
       }
-      throw new ApiError('BAD_REQUEST', `Nothing can listen at ${host}: ${why}`);
+      throw new ApiError('BAD_REQUEST', t.phrase('cannotListenForPhones', { host, why }));
     }
   }
 

@@ -3,6 +3,7 @@ import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../contract/index.ts';
 import { CALLS, isCallName } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
+import { t } from '../../shared/messages/errors.ts';
 
 const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'put',
@@ -20,14 +21,14 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
 /** The calls of one phone. @param isLetIn Asked before each call and after it: a key that was taken back gets no answer. */
 export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: () => boolean): SessionDispatch {
   const checkKey = (): void => {
-    if (!isLetIn()) throw new ApiError('UNAUTHORIZED', 'This phone is no longer let in.');
+    if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
   };
   return {
     async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
       checkKey();
       const access = isCallName(call) ? CALLS[call].phone : undefined;
       if (access === undefined)
-        throw new ApiError('FORBIDDEN', 'This cannot be done on a phone. Do it on the computer.');
+        throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
       const result = await dispatch.call(call, params).catch((error: unknown) => {
         throw withoutPath(error);
       });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hintRoomFrom, roomWarning, scrubFrom } from '../../../../main/status/status.ts';
+import { english } from '../../../../main/shared/phrases.ts';
 
 test('AE-9 the status says what the scrub found and repaired', () => {
   const scrub = { lastMs: 0, looked: 64, found: 3, mended: 2, refused: 1 };
@@ -27,7 +28,7 @@ test('HH-6 the status says how much room hints take', () => {
   ]);
   const full = hintRoomFrom({ hintBytes }, { hintRoom: () => ({ bytesMax: 3_000_000, refused: 2, isFull: true }) });
   assert.deepEqual(full, { bytes: 3 * 1024 * 1024 + 1, bytesMax: 3_000_000, refused: 2, isFull: true });
-  assert.match(roomWarning(full).join(), /keeps 4 MiB for devices that are away, as much as it may/);
+  assert.match(roomWarning(full).map(english).join(), /keeps 4 MiB for devices that are away, as much as it may/);
   assert.deepEqual(roomWarning({ ...full, isFull: false }), []);
   assert.equal(hintRoomFrom({ hintBytes: new Map() }, undefined).isFull, false, 'without a team nobody asks');
 });
