@@ -1,4 +1,4 @@
-/** Bodies of files over HTTP, both ways: bounded in number, since each holds a few parts in memory. */
+/** Streams files over HTTP in both directions. Concurrency is limited, because each transfer buffers a few parts. */
 import type { IncomingMessage } from 'node:http';
 import { checkFileSize, type FileRecord } from '../files/files.ts';
 import { PART_BYTES, manifestOf } from '../formats/manifest.ts';
@@ -11,14 +11,14 @@ import { toBucket, toKey } from '../formats/names.ts';
 import { versionIn } from '../files/one-version.ts';
 import { checkParams, checkWriteId, writeParams } from '../formats/schemas.ts';
 
-/** Uploads and downloads together, some 3 MiB each. */
+/** Uploads and downloads combined. Each uses about 3 MiB. */
 const FILES_AT_ONCE = 32;
 const CONTENT_RANGE = /^bytes (?:(\d{1,10})-(\d{1,10})|\*)\/(\d{1,10})$/;
 
 type Name = Readonly<Record<string, string>>;
 
 interface Place {
-  /** Where the body begins. */
+  /** The body's offset within the file. */
   readonly from: number;
   /** Size of the whole file, if it is known. */
   readonly size?: number;
@@ -32,14 +32,14 @@ export class FileTransfers {
     this.#dispatch = dispatch;
   }
 
-  /** Stores a body that is larger than a value, or the rest of one. @returns what to put under its key. */
+  /** Stores a large body, or the rest of a resumed upload. @returns the manifest to write under the key. */
   async receive(
     request: IncomingMessage,
     body: Buffer | AsyncIterable<Buffer>,
     { upload, ...options }: Readonly<Record<string, unknown>>,
   ): Promise<FileRecord> {
     try {
-      // An upload is not worth its time if the write at its end will be refused.
+      // Validate the final write first, so that an invalid request does not upload in vain.
       const { bucket, key, contentType, writeId, w, fallback } = checkParams(writeParams, options);
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);
@@ -67,7 +67,7 @@ export class FileTransfers {
     }
   }
 
-  /** The bytes of an upload that are there without a gap from the start. */
+  /** Reports the contiguous parts that an upload has stored from the start. */
   async received(
     { bucket = '', key = '' }: Name,
     uploadId: string,
@@ -85,7 +85,7 @@ export class FileTransfers {
     await (manifestOf(sibling) === undefined ? send() : this.#inTurn(send));
   }
 
-  /** One of several siblings, or an earlier version. @throws ApiError `NOT_FOUND`, `QUORUM_UNREACHABLE`. */
+  /** Sends the sibling or earlier version with the given dot. @throws ApiError `NOT_FOUND`, `QUORUM_UNREACHABLE`. */
   async sendVersion(
     exchange: Exchange,
     { name, result, dot }: { readonly name: Name; readonly result: ReadResult; readonly dot: string },
@@ -97,7 +97,7 @@ export class FileTransfers {
     );
   }
 
-  /** @throws ApiError `NOT_FOUND` where there is no such version, or it is a deletion. */
+  /** @throws ApiError `NOT_FOUND` if the version is missing or is a deletion. */
   async sendFound(exchange: Exchange, found: Sibling | undefined): Promise<void> {
     if (found === undefined || found.deleted) throw new ApiError('NOT_FOUND', 'There is no such version.');
     await this.send(exchange, found);

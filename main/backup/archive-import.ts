@@ -1,4 +1,4 @@
-/** The records of a store that was set aside on this device, on their way into the team. Nothing is handed on: one asks how far it is. */
+/** Imports the records of an archived store on this device. The client sends no bytes and only polls for progress. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import type { SetAsideStores } from './archive.ts';
@@ -8,7 +8,7 @@ import type { ImportPart, ImportReport } from '../contract/index.ts';
 import type { Transfer } from '../engine/open-transfers.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
 
-/** So often a person is told how far it is. */
+/** Interval between progress reports. */
 const PART_MS = 500;
 
 interface SetAsideChoice {
@@ -22,7 +22,7 @@ export class SetAsideImport implements Transfer {
   readonly #importing: Importing;
   readonly #records: StoredRecords;
   readonly #stopped = new AbortController();
-  /** Settles once all is over, and the folder is free for the next. */
+  /** Settles when the import has ended and the store is closed. */
   readonly #done: Promise<void>;
   #isOver = false;
 
@@ -30,7 +30,7 @@ export class SetAsideImport implements Transfer {
     this.#records = records;
     this.#importing = startImport(engine, bytesOf(records, this.#stopped.signal), options);
     this.#done = this.#importing.done.then(async (report) => {
-      // Nobody need be asked about it again. If that cannot be noted, they are.
+      // Stop offering this store. If saving that fails, it is simply offered again.
       if (isWhole(this.#withDamaged(report))) await stores.settle(from).catch(() => undefined);
       this.#isOver = true;
     });
@@ -42,7 +42,7 @@ export class SetAsideImport implements Transfer {
     return new SetAsideImport(engine, await choice.stores.open(choice.from), choice);
   }
 
-  /** @throws where the records cannot be read to their end. */
+  /** @throws if reading the store fails. */
   async feed(): Promise<ImportPart> {
     const late = new AbortController();
     await Promise.race([this.#done, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]).finally(
@@ -57,7 +57,7 @@ export class SetAsideImport implements Transfer {
     return this.#withDamaged(await this.#importing.settled());
   }
 
-  /** What cannot be read on this disk counts as a last line. */
+  /** Reports corrupt records as one extra failed line. */
   #withDamaged(report: ImportReport): ImportReport {
     if (!this.#records.lacksSome()) return report;
     const line = report.lines + 1;
@@ -66,7 +66,7 @@ export class SetAsideImport implements Transfer {
   }
 }
 
-/** The team has all of it now, or had it before. */
+/** True if the team now has every record of the store. */
 function isWhole({ dryRun, written, failures }: ImportReport): boolean {
   return failures === 0 && (!dryRun || written === 0);
 }

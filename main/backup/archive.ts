@@ -1,8 +1,9 @@
 /**
- * Stores that were set aside with records that may be nowhere else: this device was removed while it was away, was the last one to
- * leave its team or left by force, or its key is gone. Of a store that was older than what the team has deleted and forgotten, only what was
- * written on this device alone: the note names these writes.
- * They are offered to people until they were brought back, or have nothing that the team lacks. A note in each says whose it is.
+ * Archived stores that may hold the only copy of some records. This happens if the device was removed while offline,
+ * left its team last or by force, or lost its key. If the store predates tombstones that the team has collected, only
+ * the writes listed in its note are offered, which exist on this device alone.
+ *
+ * A store is offered for import until the team has all of its records. Each store has a note:
  *
  *     store.removed-1/ringleaf.json    {"team": "Orchard", "isDone": false}
  *     store.behind-1/ringleaf.json     {"team": "Orchard", "isDone": false, "writes": [{"actor": "k3J…", "after": 0}]}
@@ -20,7 +21,7 @@ import { openStoredRecords, type StoredRecords } from './stored-records.ts';
 import { t } from '../shared/messages/errors.ts';
 
 const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
-/** Whoever leaves hands over first: without a note, the team has it all. */
+/** A normal departure hands off all data first, so such a store without a note is not offered. */
 const HANDED_OVER = /^store\.left-/;
 const TOO_OLD = /^store\.behind-/;
 const NOTE = v.object({
@@ -31,13 +32,13 @@ const NOTE = v.object({
 
 interface Note {
   readonly team: string | null;
-  /** Nobody need be asked about it. */
+  /** True if the store is no longer offered. */
   readonly isDone: boolean;
-  /** Only these are offered. */
+  /** Limits the offer to these writes. */
   readonly writes?: readonly WritesOfActor[];
 }
 
-/** Of a store that an earlier release has set aside. */
+/** Earlier releases archived stores without a note. */
 const NO_NOTE: Note = { team: null, isDone: false };
 const NO_WRITES: Note = { team: null, isDone: true, writes: [] };
 
@@ -49,25 +50,25 @@ export class SetAsideStores {
     this.#dataDir = dataDir;
   }
 
-  /** Those that are offered. */
+  /** The stores that are offered for import. */
   get all(): readonly SetAsideStore[] {
     return this.#all;
   }
 
-  /** Call after each change of the data folder. */
+  /** Rescans the data folder. Call this after archiving a store. */
   async look(): Promise<void> {
     const found = (await readdir(this.#dataDir)).filter((name) => FOLDER.test(name)).toSorted();
     const noted = await Promise.all(found.map(async (folder) => ({ folder, ...(await this.#noteIn(folder)) })));
     this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
   }
 
-  /** Call before the folder gets its name: a crash in between would leave it without. */
+  /** Call this before renaming the folder, so that a crash cannot leave an archive without a note. */
   async note(folder: string, note: Note): Promise<void> {
     await writeDurably(join(this.#dataDir, folder, NOTE_FILE), Buffer.from(JSON.stringify(note)));
   }
 
   /**
-   * Also one that is no longer offered: whoever has seen that the team has changed all of it may still want it as it was.
+   * Also opens a store that is no longer offered, since the user may want values that the team has replaced.
    * @throws ApiError `NOT_FOUND`, `OVERLOADED`.
    */
   async open(folder: string): Promise<StoredRecords> {
@@ -81,14 +82,14 @@ export class SetAsideStores {
     return records;
   }
 
-  /** The team has all that is in it. */
+  /** Stops offering a store, because the team has all of its records. */
   async settle(folder: string): Promise<void> {
     await this.note(folder, { ...(await this.#noteIn(folder)), isDone: true });
     await this.look();
   }
 
   async #noteIn(folder: string): Promise<Note> {
-    // One that cannot be read is no note that was never written.
+    // Treat an unreadable note as malformed, not as missing.
     const bytes = await readIfThere(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
     const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
     try {

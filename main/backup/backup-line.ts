@@ -1,12 +1,13 @@
 /**
- * The lines of an export, both ways, and those that people write (`record-line.ts`). An export has two kinds:
+ * Encodes and decodes the lines of a backup. `record-line.ts` handles hand-written lines. A backup has one line for
+ * each bucket with its own settings, and one for each key, including deleted keys:
  *
- *     {"bucket", "settings": {"n","r","w","sloppy","resolution","historyVersions","historyDays"}, "merging"?} of a bucket that has its own
+ *     {"bucket", "settings": {"n","r","w","sloppy","resolution","historyVersions","historyDays"}, "merging"?}
  *     {"bucket", "key", "context", "siblings": [{"value","encoding","contentType","deleted","dot",
- *      "writtenBy","writtenAt","writeId","seen","stamp"?}]}                       of a key, deleted ones too
+ *      "writtenBy","writtenAt","writeId","seen","stamp"?}]}
  *
- * `seen` is the token of what the sibling's writer had seen: the base of a later merge is found by
- * it. `writeId` tells retries of one write. A line without the two is imported all the same.
+ * `seen` is the writer's causal context, which later merges use to find their base. `writeId` identifies retries of one
+ * write. Both are optional on import.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../p2p/bounds.ts';
@@ -24,12 +25,12 @@ import { decodeValue, encodeValue, toContentType } from '../formats/values.ts';
 
 export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import-bucket' }> | RecordLine;
 
-/** Room for a key of 64 MiB, the most that travels between members, at `ESCAPED_MAX`. */
+/** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
-/** Text whose escapes make it longer than this many times its bytes goes as base64. */
+/** Text that JSON escaping expands by more than this factor is written as base64. */
 const ESCAPED_MAX = 2;
 const SIBLINGS_MAX = 10_000;
-/** 9 fields a sibling, with room for fields of later versions; a record that somebody wrote may nest as it likes to a depth. */
+/** A sibling has 9 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
 const STRUCTURE = { depthMax: 100, tokensMax: 16 * SIBLINGS_MAX };
 /** An actor, a colon and a counter. */
 const DOT_CHARS_MAX = ACTOR_BYTES_MAX + 17;
@@ -69,17 +70,17 @@ const KEY_LINE = v.object({
 const { merging, ...SETTINGS_OF_LINE } = SETTINGS;
 const SETTINGS_LINE = v.object({
   bucket: v.pipe(v.string(), v.transform(toStoredBucket)),
-  // A backup from before a bucket had a rule for its history has the usual one.
+  // Older backups have no history settings, so these get defaults.
   settings: v.strictObject({
     ...SETTINGS_OF_LINE,
     historyVersions: v.optional(SETTINGS.historyVersions, DEFAULT_SETTINGS.historyVersions),
     historyDays: v.optional(SETTINGS.historyDays, DEFAULT_SETTINGS.historyDays),
   }),
-  // Beside them: earlier releases refuse settings that they do not know, and pass over what stands here.
+  // Outside `settings`, because earlier releases reject unknown settings but ignore unknown top-level fields.
   merging: v.exactOptional(merging),
 });
 
-/** With its line feed. */
+/** Includes the line feed. */
 export function settingsLine(
   bucket: string,
   { n, r, w, sloppy, resolution, historyVersions, historyDays, ...others }: BucketSettings,
@@ -87,12 +88,12 @@ export function settingsLine(
   return `${JSON.stringify({ bucket, settings: { n, r, w, sloppy, resolution, historyVersions, historyDays }, ...others })}\n`;
 }
 
-/** With its line feed. */
+/** Includes the line feed. */
 export function keyLine(bucket: string, key: string, { context, siblings }: ExportOutcome): string {
   return `${JSON.stringify({ bucket, key, context, siblings: siblings.map(toJson) })}\n`;
 }
 
-/** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`, with what is wrong with the line. */
+/** Parses a line into an import command. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export function importCommand(line: FileLine, dryRun: boolean): ImportCommand {
   const parsed = parseLine(line, STRUCTURE);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {

@@ -1,7 +1,7 @@
 /**
- * What a file holds of a key, written over what is there now. An import by itself leaves out what was replaced since: whoever wants
- * the file's state back asks for this. It is a write like any other, so the history has what it replaced. A deletion in the file
- * deletes nothing.
+ * Overwrites a key with its values from a backup. A plain import skips values that were replaced since the export; this
+ * restores them. It is an ordinary write, so the replaced values stay in the history. Deletions in the backup are
+ * ignored.
  */
 import { createHash } from 'node:crypto';
 import type { KeyName } from '../contract/index.ts';
@@ -15,9 +15,9 @@ export interface HeldValue {
 const WRITE_ID_CHARS = 32;
 
 /**
- * Several versions in the file are several again.
- * @returns how many were written, or would be; none where they are all that is there.
- * @throws ApiError when the key cannot be read or written now.
+ * Siblings in the backup become siblings again.
+ * @returns the number of values written, or that a dry run would write; 0 if the key already has exactly these.
+ * @throws ApiError if the key cannot be read or written now.
  */
 export async function bringBack(
   reach: Reach,
@@ -32,7 +32,7 @@ export async function bringBack(
   if (isThere || values.length === 0) return 0;
   if (dryRun) return values.length;
   for (const { value, contentType } of values) {
-    // The id follows from the state that decided: a retry is the same write.
+    // Derive the id from the context and value, so that a retry is the same write.
     const writeId = createHash('sha256')
       .update(`back\0${context}\0${contentType}\0`)
       .update(value)

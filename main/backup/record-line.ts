@@ -1,11 +1,11 @@
 /**
- * A line that somebody wrote by hand, or a program for Ringleaf: `{"bucket", "key", "value", "contentType"?, "encoding"?}`.
- * It has no past, so it is a new write. Of the key as it is now:
+ * Imports a hand-written or generated line: `{"bucket", "key", "value", "contentType"?, "encoding"?}`. It has no causal
+ * history, so it is a new write. The result depends on the key's current state:
  *
- *     nothing there, or deleted          → written
- *     this value there                   → present: the same file may be imported again
- *     another one, which replaced this   → superseded
- *     another one                        → written beside it, or, where the latest counts, over it
+ *     missing or deleted                    → written
+ *     the same value                        → present, so a file can be imported twice
+ *     a value that replaced this one        → superseded
+ *     any other value                       → written as a sibling, or over it in a last-write-wins bucket
  */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
@@ -24,7 +24,6 @@ export interface RecordLine {
   readonly key: string;
   readonly value: Uint8Array;
   readonly contentType: string;
-  /** Says what would be written, and writes nothing. */
   readonly dryRun: boolean;
 }
 
@@ -45,8 +44,8 @@ const UNKNOWN: ExportOutcome = { kind: 'exported', context: '', siblings: [] };
 const WRITE_ID_CHARS = 32;
 
 /**
- * A text is the value itself. Anything else is JSON, spelled as it stands in the line.
- * @param parsed The line's object. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
+ * A string `value` is the value itself. Any other JSON is stored exactly as spelled in the line.
+ * @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
  */
 export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean): RecordLine {
   const stranger = Object.keys(parsed).find((name) => !FIELDS.includes(name));
@@ -65,7 +64,7 @@ export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean):
   return { kind: 'record', bucket, key, value: bytes, contentType: contentType ?? usual, dryRun };
 }
 
-/** @param isNew Nobody keeps anything of the key. @throws ApiError when it cannot be read or written now. */
+/** @param isNew True if the key is known not to exist. @throws ApiError if the key cannot be read or written now. */
 export async function importRecord(
   reach: Reach,
   { bucket, key, value, contentType, dryRun }: RecordLine,
@@ -83,7 +82,7 @@ export async function importRecord(
     if (versions.some(isThis)) return { ...nothing, superseded: 1 };
   }
   if (!dryRun) {
-    // The id follows from the state that decided: a retry is the same write, the same line after a deletion is another.
+    // Derive the id from the context and value. A retry is then the same write, but a reimport after a deletion is not.
     const writeId = createHash('sha256')
       .update(`${context}\0${contentType}\0`)
       .update(value)

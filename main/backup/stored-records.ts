@@ -1,12 +1,12 @@
 /**
- * The records of a data folder without its member, as a backup: of one whose key nobody can open, or of a store that
- * was set aside. Records are not encrypted on disk, so nothing but the folder is needed.
+ * Reads a data folder or an archived store as a backup, without a running member. Records are not encrypted on disk, so
+ * this works even if the device's key is lost.
  *
- * It has what an export of the team would have, and what the device kept for others that were away. An import merges:
- * contexts say which writes each value had seen, so an older state takes nothing back.
+ * The backup has what an export would have, plus the hints for offline members. Importing it merges by causal context,
+ * so old values never undo newer ones.
  *
- * Of a store that was set aside because it may hold what the team has deleted and forgotten, only some writes are wanted, and
- * the files that they name, whose parts may be older.
+ * From a store that predates collected tombstones, only selected writes are read, with the parts of the files they
+ * refer to.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
@@ -32,27 +32,27 @@ import { decodeCharter } from '../device/team-credentials.ts';
 import { readIfThere, STORE_DIR } from '../device/data-dir.ts';
 import { CHARTER_FILE, CHARTER_ROW, formerTeam } from '../device/new-identity.ts';
 
-/** Objects in memory at once: each may be a part of a file. */
+/** Objects per page. The number is small because each may be a file part. */
 const PAGE = 8;
-/** Rows of the index at once. */
+/** Index rows per page. */
 const LISTED = 1_000;
 const PAGE_BYTES = 8 * 1024 * 1024;
 
 export interface StoredRecords {
-  /** Of a backup, each with its line feed. To be read once. */
+  /** The backup's lines, each with its line feed. Can be iterated once. */
   readonly lines: AsyncIterable<string>;
-  /** What people are to know of the files. */
+  /** The store's warnings, for the user. */
   readonly warnings: readonly string[];
-  /** Once the lines were read: whether records are left out because they are damaged. */
+  /** Whether damaged records were skipped. Valid after `lines` has been read. */
   readonly lacksSome: () => boolean;
   readonly close: () => Promise<void>;
 }
 
 /**
- * @param folder A data folder, or a store in one.
- * @param writes Only values and deletions that were written by these.
- * @returns `undefined` if there is no store in it.
- * @throws as `openStore`, for one that a member runs on.
+ * @param folder A data folder, or a store inside one.
+ * @param writes Limits the backup to these writes.
+ * @returns `undefined` if the folder has no store.
+ * @throws like `openStore` if a member is using the store.
  */
 export async function openStoredRecords(
   folder: string,
@@ -72,7 +72,7 @@ export async function openStoredRecords(
   };
 }
 
-/** LevelDB would make an empty database of any other folder. */
+/** Without this check, LevelDB would create an empty database in any folder. */
 function isStore(dir: string): boolean {
   return existsSync(dir) && readdirSync(dir).some((name) => /^\d+\.(ldb|log)$/.test(name));
 }
@@ -84,7 +84,7 @@ interface Disk {
 
 interface Opened {
   readonly store: Store;
-  /** Parts of its files could not be read. */
+  /** True if parts of the store's files were unreadable. */
   readonly hasGaps: boolean;
   readonly close: () => Promise<void>;
 }
@@ -94,7 +94,7 @@ async function openInPlace(dir: string): Promise<Opened> {
   return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
 }
 
-/** A store is written to when it is opened. A disk that fails may take no writes any more, and give nearly all that it has. */
+/** Opens a temporary copy. Opening a store writes to it, and a failing disk may be read-only but mostly readable. */
 async function openCopy(dir: string, disk: Disk): Promise<Opened> {
   const folder = await mkdtemp(join(tmpdir(), 'ringleaf-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
@@ -105,7 +105,7 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
     for (const name of await readdir(dir)) {
       const file = await readTable(join(dir, name), disk.readAt);
       if (file === undefined) throw new Error(`${name} cannot be read`);
-      // Tables have checksums that tell of a gap. Zeros in a log pass for room that was never written.
+      // Checksums reveal gaps in tables, but zeros in a log look like unwritten space.
       lacksLog ||= file.hasGaps && name.endsWith('.log');
       await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
     }
@@ -124,7 +124,7 @@ function isReadOnly(dir: string): Promise<boolean> {
   );
 }
 
-/** Whom contexts are sealed for. Without its charter a store is read all the same, as that of another team. */
+/** Finds the team that contexts are sealed for. Without credentials, the store is read as if from another team. */
 async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
   const row = (await store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
   const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfThere(join(dirname(dir), CHARTER_FILE)));
@@ -135,11 +135,11 @@ async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | '
 
 interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
   readonly writes: readonly WritesOfActor[] | undefined;
-  /** The index has records that are not there. */
+  /** Called if the index lists records that are missing. */
   readonly onMissing: () => void;
 }
 
-/** Settings come before the keys that are placed by them, and contents of files before the files. */
+/** Settings precede the keys whose placement they determine, and parts precede their files. */
 async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
   for (const { bytes } of await store.meta('bucket/')) {
     const { bucket, settings } = decodeBucketRecord(bytes);
@@ -159,7 +159,7 @@ async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): A
   if (missing > 0) onMissing();
 }
 
-/** Keys in the index, deleted ones and parts of files included. */
+/** Counts the keys in the index, including deleted keys and file parts. */
 async function countListed(store: Store): Promise<number> {
   let count = 0;
   for (const bucket of await store.buckets()) {
@@ -172,7 +172,7 @@ async function countListed(store: Store): Promise<number> {
   return count;
 }
 
-/** Ids of the files that are among the records. */
+/** Collects the ids of the files among the selected records. */
 async function filesIn(
   store: Store,
   partitions: number,
@@ -189,7 +189,7 @@ async function filesIn(
   return ids;
 }
 
-/** Nobody needs the deletion of a part. */
+/** Deleted file parts are omitted. */
 function isWorthALine({ siblings }: ExportOutcome, isPart: boolean): boolean {
   return siblings.length > 0 && (!isPart || siblings.some(({ value }) => value !== undefined));
 }
@@ -197,7 +197,7 @@ function isWorthALine({ siblings }: ExportOutcome, isPart: boolean): boolean {
 interface Found {
   readonly ref: KeyRef;
   readonly object: Uint8Array;
-  /** Whom it is kept for; `undefined`: this device. */
+  /** The hint's target; `undefined` for this device's own copy. */
   readonly target?: string;
 }
 
@@ -218,7 +218,7 @@ async function* objects(store: Store, partitions: number): AsyncGenerator<Found>
   }
 }
 
-/** It then has all that the hint has, and a backup has each record once. A damaged copy is none. */
+/** An intact local copy includes everything in the hint, which can then be skipped. */
 function hasOwnCopy(store: Store, ref: KeyRef): Promise<boolean> {
   return store.read(ref).then(
     (object) => object !== undefined,

@@ -1,10 +1,12 @@
 /**
- * Export: JSON Lines (`backup-line.ts`), buckets and keys in order. What cannot be read ends the
- * export with a failure: half a backup must not look like a whole one. On request, and on a device that has not
- * fetched all of its own, as after its folder was put back from a copy, an export with too few others around has
- * what can be had. That it may lack something is said before the first line.
+ * Exports buckets and keys in order, as JSON Lines (`backup-line.ts`). A failed read fails the export, so that a
+ * partial backup never looks complete.
  *
- * The parts of a file come before its key, as keys of a bucket of their own: each release can import them.
+ * With too few devices online, an export may contain only what is reachable. This happens on request, and on a device
+ * that has not fetched all of its partitions, such as one restored from a copy. The caller is warned before the first
+ * line.
+ *
+ * A file's parts precede its key, as keys of a separate bucket, so that every release can import them.
  */
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome } from '../../p2p/index.ts';
 import { decodeManifest } from '../formats/manifest.ts';
@@ -20,17 +22,17 @@ import { executeHearingAll, executePatiently } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface ExportLine {
-  /** With its line feed. */
+  /** Includes the line feed. */
   readonly text: string;
   readonly kind: 'key' | 'settings' | 'part';
-  /** It is a file, and no device that can be reached has all of its contents. */
+  /** Marks a file whose parts are not all reachable. */
   readonly isWithoutContents?: true;
 }
 
 export interface ExportChoice {
-  /** Takes what can be had, however few devices are there. */
+  /** Exports whatever is reachable, however few devices are online. */
   readonly isReachable?: boolean;
-  /** Called before the first line if later writes may be missing, with the devices that may have them. */
+  /** Called before the first line if newer writes may be missing, with the devices that may have them. */
   readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
 }
 
@@ -61,7 +63,7 @@ export async function* exportLines(
     const own = settings.get(bucket);
     if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
     for await (const line of keyLines(engine, bucket, reading)) {
-      // Only exports with files name the bucket of their parts.
+      // Only an export with files includes the settings of the parts bucket.
       if (line.kind === 'part' && !isSaid && ofParts !== undefined)
         yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
       isSaid ||= line.kind === 'part';
@@ -72,25 +74,25 @@ export async function* exportLines(
 
 interface Reading {
   readonly acceptsStale: boolean;
-  /** Whoever gets the export knows that it may lack something. */
+  /** True if the caller was warned that the export may be incomplete. */
   readonly isTold: boolean;
 }
 
 interface Exported {
   readonly names: readonly string[];
   readonly settings: ReadonlyMap<string, BucketSettings>;
-  /** Partitions that could not be asked which buckets there are. */
+  /** Partitions that could not be queried for their buckets. */
   readonly unasked: readonly number[];
   readonly isMaybeStale: boolean;
 }
 
-/** @throws ApiError if something may be missing, and the request is for all there is. */
+/** @throws ApiError if a complete export is required and data may be missing. */
 async function readingOf(
   engine: Engine,
   { names, settings, unasked, isMaybeStale }: Exported,
   { isReachable = false, onStale }: ExportChoice,
 ): Promise<Reading> {
-  // Contents of files may be out of reach though all records are there.
+  // File parts may be unreachable even if all records are reachable.
   const looked = names
     .filter((name) => name !== PARTS_BUCKET)
     .concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
@@ -130,19 +132,14 @@ async function* keyLines(
       if (stored?.siblings.some(({ value }) => value !== undefined) === true)
         yield { text: keyLine(PARTS_BUCKET, part, stored), kind: 'part' };
       else if (acceptsStale) isWithoutContents = true;
-      else
-        throw new ApiError(
-          'QUORUM_UNREACHABLE',
-          t.phrase('exportLacksPart', { key }),
-          NOWHERE,
-        );
+      else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
     }
     if (found.siblings.length > 0)
       yield { text: keyLine(bucket, key, found), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
   }
 }
 
-/** Buckets with equal quorums lack the same: one page of one of them tells. */
+/** Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check. */
 async function whatMayLack(
   engine: Engine,
   buckets: readonly (readonly [name: string, settings: BucketSettings])[],
@@ -170,7 +167,7 @@ async function whatMayLack(
 
 const NOWHERE = { needed: 1, acks: 0, durable: 0 };
 
-/** Keys of the parts of all files among its siblings. */
+/** The keys of the parts of every file among the siblings. */
 function partsOf({ siblings }: ExportOutcome): ReadonlySet<string> {
   const files = siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
   return new Set(files.flatMap(({ id, hashes }) => hashes.map((hash, index) => partKey(id, index, hash))));

@@ -1,13 +1,13 @@
 /**
- * Import: a causal write a key, never a rollback; `p2p/causality/import-plan.ts` says
- * what becomes of each sibling. Lines of different keys are imported in waves, those of one
- * key in turn; settings before what follows them, because keys are placed by them.
+ * Imports a backup as causal writes, never as a rollback. `p2p/causality/import-plan.ts` decides what happens to each
+ * sibling. Different keys are imported in batches, and lines for the same key in order. Settings are applied before
+ * later lines, because they determine placement.
  *
- *     lines ──► next wave ─┐ when the one before it is done
- *                          └─► which keys are new, reads of the others, then all writes
+ *     lines ──► next batch ─┐ when the previous one is done
+ *                           └─► find the new keys, read the others, then write all
  *
- * Messages and commits of the same moment share a packet, a batch and an fsync, here and at each member that
- * keeps a copy. Lines that start one by one, as others end, would each pay for their own.
+ * Concurrent commands share packets, commits and fsyncs on every replica. Starting each line as another ends would lose
+ * that.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
@@ -33,18 +33,18 @@ import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../formats/utf8-body.ts';
 import { WaveSize } from '../engine/batch-size.ts';
 
-/** The line keeps the time of the write that it was exported from, so it can not be the later one. */
+/** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
   'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
 const FAILURES_MAX = 100;
-/** Lines end in any order: a few more than are told are kept. */
+/** Lines finish out of order, so more failures are kept than reported. */
 const FAILURES_KEPT = 2 * FAILURES_MAX;
-/** Devices that do not answer may only be busy, so lines wait for them, but no longer than this, … */
+/** How long lines wait for unresponsive devices, which may only be busy. */
 const DEVICES_MS = 10_000;
-/** … and not again so soon: some keys may have all their devices away for hours, while others are written. */
+/** Minimum time between such waits. All owners of some keys may be offline for hours. */
 const WAIT_AGAIN_MS = 60_000;
 const ASK_AGAIN_MS = 500;
-/** Of all lines in memory; a longer one goes alone. */
+/** Total size of the buffered lines. A larger line is processed alone. */
 const BYTES_AT_ONCE = 16 * 1024 * 1024;
 
 interface Waiting {
@@ -52,24 +52,23 @@ interface Waiting {
   readonly command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>;
 }
 
-/** An import that is under way. */
+/** A running import. */
 export interface Importing {
-  /** The report so far. */
   soFar(): ImportReport;
-  /** The final report, once no line is under way any more: also after the body broke off. */
+  /** Resolves with the final report when no line is in flight, even if the body was aborted. */
   settled(): Promise<ImportReport>;
-  /** @throws ApiError when the body broke off. */
+  /** Rejects with an `ApiError` if the body is aborted. */
   readonly done: Promise<ImportReport>;
 }
 
 export interface ImportChoice {
-  /** Says what would be written, and writes nothing. */
+  /** Counts what would be written, without writing. */
   readonly dryRun: boolean;
-  /** Also writes what was replaced since, over what is there now. */
+  /** Also overwrites values that were replaced since the export. */
   readonly bringBack?: boolean;
-  /** While others are away, this device is enough. It notes the files whose contents it then has alone. */
+  /** Enables the offline fallback, and records the files whose parts are then stored only locally. */
   readonly alone?: Pick<ScarceFiles, 'note'>;
-  /** Content type by the sender; its charset counts where the body has no mark. */
+  /** The sender's content type. Its charset applies if the body has no byte order mark. */
   readonly contentType?: string | undefined;
 }
 
@@ -107,15 +106,15 @@ class ImportRun {
   readonly #away = new Away();
   #broughtBack = 0;
   readonly #returning: ReturningFiles;
-  /** Lines that wait for their wave, by bucket and key. */
+  /** The lines of the next batch, by bucket and key. */
   readonly #next = new Map<string, Waiting>();
   readonly #newKeys: NewKeys;
   readonly #begun = new Map<string, Promise<unknown>>();
-  /** The wave that is under way. */
+  /** The running batch. */
   #wave: Promise<void> | undefined;
   readonly #size = new WaveSize();
   #bytes = 0;
-  /** When lines began to wait for devices. */
+  /** When lines started waiting for unresponsive devices. */
   #silentMs: number | undefined;
 
   constructor(engine: Engine, { dryRun, bringBack: bringsBack = false, alone }: ImportChoice) {
@@ -144,13 +143,13 @@ class ImportRun {
       await this.#carryOut(line, command);
       return;
     }
-    // A file is to be there when its parts are.
+    // Finish writing a file's parts before its manifest.
     if (filesIn(command).length > 0) await this.#idle();
     const id = `${command.bucket}\0${command.key}`;
     while (this.#next.has(id)) await this.#wave;
     this.#bytes += line.bytes?.length ?? 0;
     this.#next.set(id, { line, command });
-    // At the end of the turn: what has come together goes out together.
+    // Start after this event loop turn, so that lines that arrived together share a batch.
     this.#wave ??= nextTurn().then(() => this.#goOut());
     while (this.#next.size >= this.#size.keys || (this.#bytes > BYTES_AT_ONCE && this.#next.size > 0)) await this.#wave;
   }
@@ -160,7 +159,7 @@ class ImportRun {
     return this.soFar();
   }
 
-  /** No line comes any more; some may be under way if the body broke off. */
+  /** Called after the last line. If the body was aborted, some lines may still be in flight. */
   async end(): Promise<void> {
     await this.#idle();
     this.#size.end();
@@ -197,11 +196,11 @@ class ImportRun {
     this.#wave = this.#next.size > 0 ? this.#goOut() : undefined;
   }
 
-  /** Never rejects: what goes wrong is the line's own. */
+  /** Never rejects. An error is recorded as the line's failure. */
   async #carryOut(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
     try {
       await this.#write(line, asked, isNew);
-      // Only such a line tells that devices are back: others may have had theirs all the time.
+      // Only a line that had to wait proves that the devices are back. Other lines may have different owners.
       if (hasWaited) this.#silentMs = undefined;
     } catch (error) {
       if (
@@ -228,12 +227,12 @@ class ImportRun {
     this.#count(line, command, await this.#broughtBackOf(command, await outcome));
   }
 
-  /** A folder that somebody makes in a window is on every device. The settings of a backup come with it. */
+  /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
   async #begin(bucket: string): Promise<void> {
     if (!this.#isHereEnough || this.#dryRun) return;
     const begun = this.#begun.get(bucket) ?? beginBucket(this.#engine, bucket);
     this.#begun.set(bucket, begun);
-    // A line that comes later tries it again.
+    // Let a later line retry.
     begun.catch(() => this.#begun.delete(bucket));
     await begun;
   }
@@ -247,7 +246,7 @@ class ImportRun {
     });
   }
 
-  /** Somebody at a window need not wait for devices that are known to be off. */
+  /** An import from a window does not wait for devices that are known to be offline. */
   #areAway(silent: readonly string[] = []): boolean {
     if (!this.#isHereEnough || silent.length === 0) return false;
     const alive = new Set(
@@ -259,7 +258,7 @@ class ImportRun {
     return silent.every((member) => !alive.has(member));
   }
 
-  /** Too few devices answered. @returns after a while whether to ask them again. */
+  /** After a quorum failure, waits briefly and returns whether to retry. */
   async #mayBeBack(hasWaited: boolean): Promise<boolean> {
     const nowMs = performance.now();
     if (this.#silentMs === undefined || (!hasWaited && nowMs - this.#silentMs >= WAIT_AGAIN_MS)) this.#silentMs = nowMs;
@@ -268,7 +267,7 @@ class ImportRun {
     return true;
   }
 
-  /** Writes a line after all whose write was left out. */
+  /** With `bringBack`, writes the values that the import skipped as superseded or changed. */
   async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
     if (
       !this.#bringsBack ||
@@ -289,7 +288,7 @@ class ImportRun {
     return { ...outcome, superseded: 0, changed: 0 };
   }
 
-  /** @throws ApiError where the line has nothing but files whose parts are not there: nobody could open them. */
+  /** @throws ApiError if the line has only files with missing parts, which could never be opened. */
   async #claimFiles(command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>): Promise<void> {
     const files = filesIn(command);
     const checks = files.map((file) => this.#parts.mustBeThere(file));
@@ -298,7 +297,7 @@ class ImportRun {
     for (const { id } of files) await this.#parts.claim(id, command, 'kept');
   }
 
-  /** Files come back under ids that are good for them. */
+  /** Rewrites manifests to the file ids chosen by `returning-files.ts`. */
   async #renamed(command: ImportCommand): Promise<ImportCommand> {
     if (filesIn(command).length === 0 || command.kind === 'import-bucket') return command;
     if (command.kind === 'record') return this.#returning.renamed(command, command);
@@ -334,12 +333,12 @@ class ImportRun {
   }
 }
 
-/** Files that a line brings under its key. */
+/** The file manifests among a line's values. */
 function filesIn(command: ImportCommand): readonly Manifest[] {
   return valuesIn(command).flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
 }
 
-/** What is no deletion. */
+/** A line's values, excluding deletions. */
 function valuesIn(
   command: ImportCommand,
 ): readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[] {

@@ -10,12 +10,12 @@ import { startImport, type ImportChoice, type Importing } from './transfer-impor
 
 const PART_CHARS = 256 * 1024;
 const FEED_BYTES = 1024 * 1024;
-/** So often a person is told how far it is. */
+/** Interval between progress reports. */
 const PART_MS = 500;
 
 export class ExportTransfer implements Transfer {
   readonly #lines: AsyncGenerator<ExportLine, void>;
-  /** Read, and not handed over yet. */
+  /** Text that was read but not yet returned. */
   #text = '';
   #keys = 0;
   #isRead = false;
@@ -64,7 +64,7 @@ export class ImportTransfer implements Transfer {
 
   constructor(engine: Engine, choice: ImportChoice) {
     this.#importing = startImport(engine, this.#feed, choice);
-    // Whoever broke it off asks what became of it, not why it ended.
+    // The caller that stopped the import wants its report, not the abort error.
     void this.#importing.done
       .catch(() => undefined)
       .then(() => {
@@ -94,7 +94,7 @@ export class ImportTransfer implements Transfer {
   }
 }
 
-/** Not between the two halves of a character. */
+/** Avoids splitting a surrogate pair. */
 function cutAt(text: string, most: number): number {
   if (text.length <= most) return text.length;
   const next = text.charCodeAt(most);

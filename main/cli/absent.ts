@@ -1,4 +1,4 @@
-/** Names the devices that an answer was made without. */
+/** Names the offline devices that a result may be missing data from. */
 import type { ApiErrorBody, MemberInfo } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
@@ -7,7 +7,7 @@ import { showName } from './table.ts';
 
 const NAMED_MAX = 5;
 
-/** Names members by their ids; one that is not known, by its id. */
+/** Returns a function from member id to name. Unknown members are shown by id. */
 export async function memberNames(call: Invocation): Promise<(id: string) => string> {
   const known = (await call.client.json({ path: at('members') }).catch(() => [])) as readonly Pick<
     MemberInfo,
@@ -23,13 +23,13 @@ export async function namesOf(call: Invocation, members: readonly string[]): Pro
   return names.slice(0, NAMED_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
-/** @param what May be old, or may lack something. */
+/** @param what The start of the warning, saying what may be stale or incomplete. */
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
   if (away !== undefined && away.length > 0)
     call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
 }
 
-/** A refused read says who did not answer. @throws CliError */
+/** Rethrows a quorum failure with the names of the devices that did not reply. */
 export async function refusedWithNames(call: Invocation, error: unknown): Promise<never> {
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
   const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;

@@ -1,9 +1,9 @@
-/** A backup that is imported with the name of a bucket: its lines have to be of that one. */
+/** Checks that a backup imported with `--bucket` contains only that bucket. */
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { toBucket } from '../formats/names.ts';
 import { CliError } from './exit-codes.ts';
 
-/** The same bytes. @throws CliError (exit 1) at a line of another bucket, before the end of that line is given. */
+/** Passes the bytes through. @throws CliError (exit 1) before yielding the end of a line for another bucket. */
 export async function* backupOf(
   bucket: string,
   body: AsyncIterable<Uint8Array>,
@@ -22,7 +22,7 @@ export async function* backupOf(
     );
   };
   for await (const piece of body) {
-    // Of UTF-16, half of the bytes are zeros where the other half says all.
+    // Dropping zero bytes makes ASCII in UTF-16 readable.
     const lines = (rest + decoder.decode(piece, { stream: true }).replaceAll('\0', '')).split('\n');
     rest = lines.pop() ?? '';
     lines.forEach(check);
@@ -31,7 +31,7 @@ export async function* backupOf(
   check(rest);
 }
 
-/** `undefined`: it names none, and the member says what is wrong with it. */
+/** Returns `undefined` for a malformed line, which the member then reports. */
 function bucketIn(line: string): string | undefined {
   try {
     const { bucket } = JSON.parse(line.replace(/^[^{]*/, '')) as { readonly bucket?: unknown };

@@ -1,6 +1,6 @@
-/** Options that every command has, also in front of it, as in `ringleaf --data-dir D get notes lamp`. */
+/** Allows global options before the command, as in `ringleaf --data-dir D get notes lamp`. */
 
-/** Puts them behind the command's name, where commands look for them. */
+/** Moves leading global options after the command's name. */
 export function commandFirst(argv: readonly string[]): readonly string[] {
   let at = 0;
   while (at < argv.length) {

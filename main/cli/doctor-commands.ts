@@ -1,4 +1,4 @@
-/** `doctor` and `dial`: why it does not sync, and an address to try. */
+/** The `doctor` and `dial` commands, which diagnose sync problems. */
 import type { DialResult, DoctorFacts, DoctorReport, Finding } from '../contract/index.ts';
 import { folderReport } from '../status/folder.ts';
 import { isFine } from '../contract/doctor-report.ts';
@@ -8,12 +8,14 @@ import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
 import { show, table } from './table.ts';
 
-/** A member that hangs holds its socket open for ever. */
+/** A hung member would keep the socket open forever. */
 const ANSWER_WITHIN_MS = 10_000;
 const WORDS = { ok: 'ok', note: 'note', warning: 'warning', problem: 'PROBLEM' };
 const INDENT = ' '.repeat(9);
 
-/** 0 nothing to act on, 4 something is wrong, 5 no member answers: then what its folder shows. */
+/**
+ * Exits with 0 if all is well, 4 if there is a problem, and 5 if no member responds, after checking its folder instead.
+ */
 export async function doctor(call: Invocation): Promise<ExitCode> {
   const report = await asked(call);
   if (report !== undefined) {
@@ -24,7 +26,7 @@ export async function doctor(call: Invocation): Promise<ExitCode> {
   return 5;
 }
 
-/** 0 reached, 4 not. `--forget`: no longer dialled. */
+/** Exits with 0 if the address was reached, otherwise 4. `--forget` stops dialling it. */
 export async function dial(call: Invocation): Promise<ExitCode> {
   const body = JSON.stringify({ address: call.word(0, 'ADDRESS (such as 192.168.1.20:4001)') });
   if (call.forget) {
@@ -51,7 +53,7 @@ export async function dial(call: Invocation): Promise<ExitCode> {
   return result.outcome === 'reached' ? 0 : 4;
 }
 
-/** `undefined` when nobody answers. */
+/** Returns `undefined` if no member responds. */
 async function asked(call: Invocation): Promise<DoctorReport | undefined> {
   try {
     return (await call.client.json({ path: at('doctor'), timeoutMs: ANSWER_WITHIN_MS })) as DoctorReport;

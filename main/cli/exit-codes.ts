@@ -1,12 +1,12 @@
 import type { ErrorCode } from '../contract/error-code.ts';
 
 /**
- * 0 done, 1 bad use, 2 not found, 3 siblings, 4 quorum not met or not to be done now (the same may
- * succeed later), 5 no member to reach or open, or this device is in no team.
+ * 0: success. 1: wrong usage. 2: not found. 3: several siblings. 4: temporary failure, such as no quorum. 5: no member
+ * is running, or it has no team.
  */
 export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5;
 
-/** The compiler demands a row for each code: none ends as bad use because it was forgotten. */
+/** The type requires an entry for every error code. */
 const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   BAD_REQUEST: 1,
   CONTEXT_MISMATCH: 1,
@@ -37,12 +37,12 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
 };
 const BY_CODE = new Map<string, ExitCode>(Object.entries(BY_ERROR));
 
-/** The exit code for an error code of the API; one that a later version knows is bad use. */
+/** Maps an API error code to an exit code. Unknown codes from a newer member count as wrong usage. */
 export function exitCodeOf(code: string): ExitCode {
   return BY_CODE.get(code) ?? 1;
 }
 
-/** Ends a command with a sentence on stderr. `body` is the API's own answer, for `--json`. */
+/** Ends a command with a message on stderr. `api.body` is the API's error response, which `--json` prints. */
 export class CliError extends Error {
   override readonly name = 'CliError';
   readonly exitCode: ExitCode;

@@ -1,4 +1,4 @@
-/** Files that are named on the command line: why one cannot be used is always said. */
+/** Reads and writes files named on the command line, with readable error messages. */
 import { randomUUID } from 'node:crypto';
 import { createReadStream, createWriteStream, type ReadStream } from 'node:fs';
 import { readFile, realpath, rename, rm, stat } from 'node:fs/promises';
@@ -24,10 +24,10 @@ export async function bytesOfFile(file: string): Promise<Uint8Array> {
   return readFile(file).catch((error: unknown) => Promise.reject(unread(file, error)));
 }
 
-/** @throws CliError (exit 1), before anything is asked of the member. */
+/** Opens a file early, so that errors surface before the member is contacted. @throws CliError (exit 1). */
 export async function openFile(file: string): Promise<ReadStream> {
   const source = createReadStream(file);
-  // It may open before anything else is known of the file.
+  // Listen before awaiting `stat`, or the `open` event could be missed.
   const opened = new Promise((resolve, reject) => source.once('open', resolve).once('error', reject));
   try {
     const [found] = await Promise.all([stat(file), opened]);
@@ -39,7 +39,10 @@ export async function openFile(file: string): Promise<ReadStream> {
   }
 }
 
-/** Whole or not at all: what `file` held stays until then. A device or a pipe is written as it comes. @throws CliError (exit 1), or what `source` fails with. */
+/**
+ * Replaces a file atomically. Devices and pipes are written directly. @throws CliError (exit 1), or the error of
+ * `source`.
+ */
 export async function saveTo(file: string, source: Readable | Uint8Array): Promise<number> {
   const body = source instanceof Readable ? source : Readable.from([source]);
   let sourceFailure: Error | undefined;
@@ -49,9 +52,9 @@ export async function saveTo(file: string, source: Readable | Uint8Array): Promi
     (found) => found.isFile(),
     () => true,
   );
-  // It may have broken off while the disk was asked.
+  // The source may have failed during the awaits above.
   if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('It broke off.');
-  // Another export may be writing to the same file.
+  // The random name keeps concurrent exports to the same file apart.
   const written = isFile ? `${target}.${randomUUID().slice(0, 8)}.part` : target;
   const out = createWriteStream(written, { flush: isFile, flags: isFile ? 'wx' : 'w' });
   try {

@@ -1,12 +1,12 @@
-/** The texts that `--help` prints: of all commands, or of one with its options. */
+/** The texts that `--help` prints. */
 import type { OPTIONS } from './options.ts';
 
 interface CommandHelp {
-  /** Arguments behind the command's name. */
+  /** The positional arguments. */
   readonly words: string;
   readonly does: string;
   readonly options?: readonly (keyof typeof OPTIONS)[];
-  /** Facts that nobody guesses. */
+  /** Additional notes and examples. */
   readonly more?: string;
 }
 
@@ -199,20 +199,20 @@ export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] 
   return [...options, 'data-dir', 'json'];
 }
 
-/** What somebody who typed `--typed` may have meant: the start of an option, or one with a slip in it. */
+/** Suggests the option for an abbreviated or mistyped `--typed`. */
 export function closestOption(name: CommandName, typed: string): string | undefined {
   return optionsOf(name).find(
     (option) => option.startsWith(`${typed}-`) || isOneSlip(typed, option) || isOneSlip(option, typed),
   );
 }
 
-/** As many words as a command has a use for. */
+/** The maximum number of positional arguments. */
 export function wordsMax(name: CommandName): number {
   const { words } = COMMAND_HELP[name];
   return words.endsWith('…') ? Number.POSITIVE_INFINITY : words.split(' ').filter((word) => word !== '').length;
 }
 
-/** A command as it is written. */
+/** A command's usage line. */
 export const usageOf = (name: CommandName): string => spelled(name, COMMAND_HELP[name].words);
 const spelled = (name: string, words: string): string => `ringleaf ${name} ${words}`.trimEnd();
 
@@ -222,7 +222,7 @@ Everywhere: --data-dir DIR, --json. "ringleaf COMMAND --help" has the options of
 Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there.
 `;
 
-/** What somebody who typed `name` may have meant: a name of other programs, or one with a slip in it. */
+/** Suggests the command for a common synonym or a typo. */
 export function closestCommand(name: string): string | undefined {
   if (Object.hasOwn(OTHER_NAMES, name)) return OTHER_NAMES[name];
   return ['start', ...Object.keys(COMMAND_HELP)].find(
@@ -230,7 +230,7 @@ export function closestCommand(name: string): string | undefined {
   );
 }
 
-/** One letter more, one other letter, or two that changed places. */
+/** Detects one inserted letter, one replaced letter or two transposed letters. */
 function isOneSlip(typed: string, meant: string): boolean {
   const at = [...typed].findIndex((letter, index) => letter !== meant[index]);
   if (at < 0) return false;
@@ -242,7 +242,7 @@ function isOneSlip(typed: string, meant: string): boolean {
   ].includes(wanted);
 }
 
-/** Help for one command; `undefined` if there is none of that name. */
+/** Returns `undefined` for an unknown command. */
 export function helpOf(name: string): string | undefined {
   if (name === 'start') return START;
   const found = commands.find(([command]) => command === name)?.[1];
@@ -255,7 +255,7 @@ export function helpOf(name: string): string | undefined {
   return `${spelled(name, words)}: ${does}\n\n${rows.join('')}${more === undefined ? '' : `\n${more}\n`}`;
 }
 
-/** The command that help is asked about, `''` for all; `undefined`: it is a command to run. */
+/** Returns the command that help was requested for, `''` for the overview, or `undefined` if help was not requested. */
 export function helpTopic(name: string, rest: readonly string[]): string | undefined {
   if (['--help', '-h', 'help'].includes(name)) return rest[0] ?? '';
   const end = rest.indexOf('--');

@@ -13,7 +13,7 @@ const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
 const finding = () => import('./doctor-commands.ts');
 
-/** A command is loaded when it is asked for: a `put` needs neither the member nor the doctor. */
+/** Commands load lazily, so that `put` does not load the member or the doctor. */
 const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   get: async () => (await keys()).get,
   put: async () => (await keys()).put,
@@ -45,7 +45,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   dial: async () => (await finding()).dial,
 };
 
-/** Options that go to the member as headers. */
+/** The options that are sent as headers, by header name. */
 const HEADERS: Readonly<Record<string, string>> = { 'Idempotency-Key': 'write-id', 'X-Causal-Context': 'context' };
 
 const line = commandFirst(process.argv.slice(2));
@@ -64,7 +64,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
     const [command, { hintOf, invocationOf }] = await Promise.all([COMMANDS[name](), import('./invocation.ts')]);
     const call = invocationOf(name, rest, process.env);
     const useless = call.given.filter((option) => !optionsOf(name).some((known) => known === option));
-    // Without these, more would be written than was asked for.
+    // Ignoring these options would write more than the user intended.
     const guarding = useless.find((option) => option === 'dry-run' || (option === 'context' && name === 'import'));
     if (guarding !== undefined) throw new CliError(1, `"${name}" has no --${guarding}; nothing was done`);
     const surplus = call.words[wordsMax(name)];
@@ -78,10 +78,10 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   }
 }
 
-/** A member has nothing more to print than that it serves, and goes on serving. */
+/** Handles errors on stdout. A running member prints only its ready line, so it keeps serving. */
 function unwritten(error: NodeJS.ErrnoException): void {
   if (line[0] === 'start') return;
-  // Whoever read the pipe has seen enough.
+  // The reader closed the pipe, as `head` does.
   if (error.code === 'EPIPE') process.exit(0);
   process.stderr.write(`ringleaf: the output is not complete: ${error.message}\n`);
   process.exit(1);
@@ -123,7 +123,7 @@ function noCommand(name: string): number {
   return 1;
 }
 
-/** With `--json`, the API's own error goes to stdout as HTTP would give it. */
+/** Prints an error and returns its exit code. With `--json`, the API's error body also goes to stdout. */
 function report(error: unknown, command: CommandName, given: readonly string[]): number {
   const isCommandLine = error instanceof CliError && error.exitCode === 1 && error.api === undefined;
   const api = error instanceof CliError ? error.api : undefined;
@@ -137,7 +137,9 @@ function report(error: unknown, command: CommandName, given: readonly string[]):
   return error instanceof CliError ? error.exitCode : 5;
 }
 
-/** An error of the API begins with its parameter, such as `timeoutMs`: whoever typed an option looks for that. */
+/**
+ * Replaces the parameter name at the start of an API error, such as `timeoutMs`, with the option that the user typed.
+ */
 function withOption(message: string, given: readonly string[]): string {
   return message.replace(/^([\w-]+)(?=: )/, (parameter) => {
     const option = `--${HEADERS[parameter] ?? parameter.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

@@ -1,4 +1,4 @@
-/** One command line, taken apart: the command, what follows it, its options. */
+/** Parses a command's arguments and options. */
 import { parseArgs } from 'node:util';
 import { dataDirOf } from '../device/data-dir-name.ts';
 import { CliError } from './exit-codes.ts';
@@ -7,21 +7,21 @@ import { memberClient, type MemberClient } from './member-client.ts';
 import { OPTIONS, type OptionName } from './options.ts';
 
 export interface Invocation {
-  /** Options that were given, whether or not the command has a use for them. */
+  /** All options that were given, including those that the command ignores. */
   readonly given: readonly string[];
   readonly dataDir: string;
   readonly client: MemberClient;
   readonly words: readonly string[];
-  /** `--words`: those of the members. */
+  /** `--words` */
   readonly memberWords: boolean;
   readonly list: boolean;
   readonly json: boolean;
   readonly dryRun: boolean;
-  /** `--bring-back`: an import also writes what was replaced since. */
+  /** `--bring-back` */
   readonly bringsBack: boolean;
-  /** `--respelled`: a row called `7` is about the record `007`. */
+  /** `--respelled` */
   readonly findsRespelled: boolean;
-  /** `--reachable`: an export has what can be read now. */
+  /** `--reachable` */
   readonly isReachable: boolean;
   readonly deleted: boolean;
   readonly force: boolean;
@@ -31,16 +31,16 @@ export interface Invocation {
   readonly set: readonly string[];
   readonly unset: readonly string[];
   option(name: OptionName): string | undefined;
-  /** @throws CliError (exit 1) with the usage. */
+  /** Returns a required positional argument. @throws CliError (exit 1) if it is missing. */
   word(index: number, what: string): string;
-  /** What may stand as a word or behind an option: the first that is given. Another one is named, and left out. */
+  /** Picks the first given form of a value that may be positional or an option, and warns if the two differ. */
   either(first: string | undefined, second: string | undefined): string | undefined;
   out(text: string | Uint8Array): void;
-  /** A sentence on stderr, beside the answer. */
+  /** Prints a warning on stderr. */
   warn(text: string): void;
 }
 
-/** No argument of a process can hold it: it marks values that begin like an option, such as -5. */
+/** Marks values that start with a dash, such as -5. Process arguments cannot contain this character. */
 const VALUE_MARK = '\0';
 const LIKE_OPTION = /^--?[a-z][\w-]*(?:=|$)/i;
 
@@ -49,7 +49,7 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
   const { values, positionals } = parse(command, argv);
   const dataDir = dataDirOf(values['data-dir'] ?? (env['RINGLEAF_DATA_DIR'] || undefined), env);
   const option = (name: OptionName): string | undefined => {
-    // As of a variable that is not set.
+    // An empty value usually comes from an unset shell variable.
     if (values[name] === '' && (name === 'file' || name === 'from')) throw new CliError(1, `--${name} is empty`);
     return values[name];
   };
@@ -113,7 +113,7 @@ function parse(
   }
 }
 
-/** The option that may have been meant, as the end of a sentence. */
+/** Returns a "did you mean" suffix, or an empty string. */
 export function hintOf(command: CommandName, typed: string): string {
   const close = closestOption(command, typed);
   return close === undefined ? '' : `; did you mean --${close}?`;

@@ -26,9 +26,9 @@ import { shellWord } from '../formats/shell-word.ts';
 import { show, showName, table } from './table.ts';
 
 const PREVIEW_CHARS = 40;
-/** They say how one key is read and written. */
+/** Options that apply only to a single key. */
 const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'fallback', 'sloppy', 'timeout-ms', 'write-id'];
-/** The longest letter in UTF-8. */
+/** The longest UTF-8 sequence. */
 const LETTER_BYTES_MAX = 4;
 
 export async function get(call: Invocation): Promise<ExitCode> {
@@ -65,7 +65,6 @@ export async function put(call: Invocation): Promise<ExitCode> {
   );
 }
 
-/** Without `--context` it deletes the one value that is there; several are shown, not deleted. */
 export function patch(call: Invocation): Promise<ExitCode> {
   const path = keyPath(call);
   if (call.set.length + call.unset.length === 0) throw new CliError(1, '--set or --unset is missing');
@@ -96,6 +95,7 @@ export async function undelete(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
+/** Without `--context`, deletes a single value, but only prints several siblings. */
 export async function del(call: Invocation): Promise<ExitCode> {
   const context = await seenContext(
     call,
@@ -104,7 +104,10 @@ export async function del(call: Invocation): Promise<ExitCode> {
   return context === undefined ? 3 : remove(call, context);
 }
 
-/** That of `--context`, or of the one value that is there. @returns `undefined` where there are several: they are shown, with what to do. */
+/**
+ * Returns `--context`, or the context of the key's single value. With several siblings, prints them and returns
+ * `undefined`.
+ */
 async function seenContext(call: Invocation, severalAre: string): Promise<string | undefined> {
   const given = call.option('context');
   if (given !== undefined) return given;
@@ -115,7 +118,7 @@ async function seenContext(call: Invocation, severalAre: string): Promise<string
   return undefined;
 }
 
-/** Writes one value over exactly the siblings that it has just read, or over what `--context` has seen. */
+/** Replaces the siblings that were just read, or those covered by `--context`, with one value. */
 export async function resolve(call: Invocation): Promise<ExitCode> {
   const result = await read(call);
   const context = call.option('context') ?? result.context;
@@ -159,7 +162,7 @@ export async function history(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
-/** Writes an earlier version over the one value that is there, or over what `--context` has seen. */
+/** Replaces the key's single value, or the siblings covered by `--context`, with an earlier version. */
 export async function restore(call: Invocation): Promise<ExitCode> {
   const time = call.option('at');
   if (time !== undefined) return restoreBucket(call, time);
@@ -186,7 +189,7 @@ export async function restore(call: Invocation): Promise<ExitCode> {
   return context === undefined ? 3 : writeAgain(call, version, context);
 }
 
-/** A read does not find a key that was deleted, but its answer has the context of the deletion. @throws any other `error`. */
+/** Extracts the deletion's context from a `NOT_FOUND` error. Rethrows any other error. */
 function contextOfDeleted(error: unknown): string | undefined {
   if (!(error instanceof CliError) || error.api?.code !== 'NOT_FOUND') throw error;
   return (JSON.parse(error.api.body) as Partial<ApiErrorBody>).context;
@@ -272,7 +275,7 @@ async function earlier(call: Invocation): Promise<HistoryResult> {
   })) as HistoryResult;
 }
 
-/** The first line of a text, as much as a table has room for. */
+/** The first line of a text, truncated for a table. */
 function preview(sibling: Sibling): string {
   const text = textOf(sibling);
   if (text === undefined) return `(${sizeOf(sibling)} bytes)`;
@@ -304,7 +307,7 @@ async function write(
     : sendWrite(call, ask, (write) => sendLarge(call, value, write));
 }
 
-/** @param type Instead of its own. A file is written as its record, which holds the type, too. */
+/** @param type Overrides the version's content type. For a file, the type inside its manifest is rewritten. */
 async function writeAgain(call: Invocation, version: Sibling, context: string, type?: string): Promise<ExitCode> {
   const value = bytesOf(version);
   const file = type === undefined ? undefined : decodeManifest(value, version.contentType);
@@ -324,7 +327,7 @@ async function remove(call: Invocation, context: string): Promise<ExitCode> {
   });
 }
 
-/** A write that failed may have reached some devices. Under the same id the next try is the same write, and no second version. */
+/** A failed write may have reached some devices. Retrying with the same id avoids a second sibling. */
 async function sendWrite(call: Invocation, ask: Ask, send: MemberClient['json'] = call.client.json): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
   try {
@@ -338,13 +341,13 @@ async function sendWrite(call: Invocation, ask: Ask, send: MemberClient['json'] 
   }
 }
 
-/** Of a large text only the start was seen: its rest may be in any charset. */
+/** Only the start of a large text has been read, so no charset is claimed for it. */
 function usualType(value: Uint8Array | LargeBody): string {
   if (!isText(headOf(value))) return 'application/octet-stream';
   return value instanceof Uint8Array ? 'text/plain; charset=utf-8' : 'text/plain';
 }
 
-/** Without the half of a letter at its end. */
+/** The start of a value, without a trailing partial UTF-8 sequence. */
 function headOf(value: Uint8Array | LargeBody): Uint8Array {
   if (value instanceof Uint8Array) return value;
   const end = value.head.findLastIndex((byte) => byte < 0x80);
@@ -407,7 +410,7 @@ async function givenValue(call: Invocation, index: number): Promise<Uint8Array |
   return word === undefined ? undefined : Buffer.from(word);
 }
 
-/** Of a file its own: that of its record is for the record alone. */
+/** For a file, returns the file's type instead of its manifest's. */
 function typeOf({ file, contentType }: Sibling): string {
   return file?.contentType ?? contentType;
 }
@@ -420,12 +423,12 @@ function bytesOf({ value, encoding }: Sibling): Uint8Array {
   return Buffer.from(value ?? '', encoding === 'utf8' ? 'utf8' : 'base64');
 }
 
-/** In whatever encoding it was saved; `undefined`: it is no text. */
+/** Returns the decoded text, or `undefined` for a binary value. */
 function textOf({ value, encoding, text }: Sibling): string | undefined {
   return text?.value ?? (encoding === 'utf8' ? (value ?? '') : undefined);
 }
 
-/** With a line end, so that the prompt stands below it. */
+/** Ends text with a line break, so that the prompt starts on a new line. */
 function forTerminal(sibling: Sibling): string | Uint8Array {
   const text = textOf(sibling);
   return text === undefined ? bytesOf(sibling) : text.replace(/[^\n]$/u, '$&\n');

@@ -1,7 +1,4 @@
-/**
- * Files that are larger than a value: they go to the member and come back as streams, and go on where a
- * break has left them. A terminal shows how far they are.
- */
+/** Streams large files to and from the member, resumes interrupted transfers, and shows progress on a terminal. */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
@@ -16,10 +13,10 @@ import { BrokenOff, type Ask } from './member-client.ts';
 
 /** A body that is larger than a value. */
 export interface LargeBody {
-  /** Enough to tell a text from a picture. */
+  /** The first bytes, for detecting whether the body is text. */
   readonly head: Uint8Array;
   readonly rest: Readable;
-  /** Where it can be read again. */
+  /** Present for a regular file, which can be reread to resume. */
   readonly file?: { readonly path: string; readonly size: number; readonly modified: number };
 }
 
@@ -27,7 +24,7 @@ const VALUE_BYTES_MAX = 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
 const MEBIBYTE = 1024 * 1024;
 const SHOWN_EVERY_MS = 200;
-/** Breaks without a byte between them. */
+/** The most consecutive attempts without progress. */
 const BREAKS_MAX = 5;
 const BREAK_MS = 1_000;
 
@@ -35,7 +32,7 @@ const BREAK_MS = 1_000;
 export async function givenBody(file: string | undefined): Promise<Uint8Array | LargeBody> {
   if (file === undefined) return valueOrBody(process.stdin);
   const { size, mtimeMs } = await stat(file).catch(() => ({ size: 0, mtimeMs: 0 }));
-  // A pipe has no size: it is read to see.
+  // A pipe reports size 0, so read it to find out.
   if (size === 0) return valueOrBody(await openFile(file));
   if (size <= VALUE_BYTES_MAX) return bytesOfFile(file);
   const rest = await openFile(file);
@@ -47,7 +44,7 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
   };
 }
 
-/** The member's answer to the write. */
+/** Uploads a large body, and returns the member's response. */
 export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask: Ask): Promise<unknown> {
   if (file === undefined) return call.client.json({ ...ask, body: rest });
   rest.destroy();
@@ -77,7 +74,10 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
   }
 }
 
-/** The bytes of a version that is a file, found by the same `query` as the version was. @throws CliError (exit 4) when they cannot be had whole. */
+/**
+ * Downloads a file, with the same `query` that found its version. @throws CliError (exit 4) if the download stays
+ * incomplete.
+ */
 export async function* receiveLarge(
   call: Invocation,
   { path, query }: Ask,
@@ -101,7 +101,7 @@ export async function* receiveLarge(
           yield piece;
         }
       } catch (error) {
-        // An upload that was refused at its start was refused for a reason.
+        // Do not retry a request that failed before its first byte.
         if (received === 0) throw error;
       }
       if (received >= size) return;
@@ -113,7 +113,7 @@ export async function* receiveLarge(
   }
 }
 
-/** Up to the first part in which the file is not as it was. */
+/** Returns how many bytes the member already has, up to the first part that differs from the local file. */
 async function receivedOf(call: Invocation, path: string, { path: key, query }: Ask): Promise<number> {
   const { partBytes, hashes } = (await call.client.json({ path: `${key}/upload`, query: query ?? {} })) as {
     readonly partBytes: number;
@@ -141,7 +141,7 @@ async function valueOrBody(source: Readable): Promise<Uint8Array | LargeBody> {
   return head.length <= VALUE_BYTES_MAX ? head : { head: head.subarray(0, HEAD_BYTES), rest: again(start, source) };
 }
 
-/** At least so many bytes, or all that there are. What follows stays in the stream. */
+/** Reads at least `bytes` bytes, or to the end. The rest stays in the stream. */
 async function startOf(source: Readable, bytes: number): Promise<readonly Buffer[]> {
   const pieces: Buffer[] = [];
   let size = 0;
@@ -168,7 +168,9 @@ interface Progress {
   end(): void;
 }
 
-/** The last piece comes only if the file is as it was: without it the member stores nothing, and else it would get halves of two states. */
+/**
+ * Withholds the last chunk if the file changed during the upload, so that the member never stores a mix of two states.
+ */
 async function* unchanged(
   source: FileHandle,
   { size, modified }: NonNullable<LargeBody['file']>,
@@ -196,7 +198,7 @@ async function* counted(source: AsyncIterable<Buffer>, from: number, progress: P
   }
 }
 
-/** A line that is written over itself, on a terminal alone. */
+/** Shows a self-overwriting progress line, on terminals only. */
 function progressOf(call: Invocation, size: number): Progress {
   if (!process.stderr.isTTY || call.json) return { show: () => undefined, end: () => undefined };
   let shownMs = 0;

@@ -1,4 +1,4 @@
-/** The CLI's line to the member on a data dir: HTTP over its socket. */
+/** The command line's client for a member: HTTP over the data folder's socket. */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { socketPath } from '../device/data-dir.ts';
@@ -9,19 +9,19 @@ export interface Ask {
   readonly path: string;
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly headers?: Readonly<Record<string, string | undefined>>;
-  /** Without it an answer may take as long as it likes. */
+  /** No timeout by default. */
   readonly timeoutMs?: number;
   readonly body?: Uint8Array | string | NodeJS.ReadableStream;
 }
 
 export interface MemberClient {
-  /** The answer as it comes. @throws CliError when there is nobody, or the answer is an error. */
+  /** Returns the response stream. @throws CliError if the member is unreachable or responds with an error. */
   stream(ask: Ask): Promise<IncomingMessage>;
-  /** The answer as JSON. @throws CliError as above. */
+  /** Like `stream`, but parses the response as JSON. */
   json(ask: Ask): Promise<unknown>;
 }
 
-/** The member went away between the question and the end of its answer: what it was asked to do may be done. */
+/** The connection closed before the response was complete, so the request may or may not have taken effect. */
 export class BrokenOff extends CliError {}
 
 /** @throws CliError when the path of the data dir is too long for a socket. */
@@ -36,7 +36,7 @@ export function memberClient(dataDir: string): MemberClient {
   return { stream, json: async (ask) => JSON.parse(await whole(await stream(ask), dataDir)) as unknown };
 }
 
-/** The member's own limit: a context stands in a header. */
+/** Matches the member's limit, which fits a causal context. */
 const HEADER_BYTES_MAX = 80 * 1024;
 
 /** `/v1/…` with each part percent-encoded. */
@@ -70,7 +70,7 @@ function send(socket: string, dataDir: string, ask: Ask): Promise<IncomingMessag
 }
 
 function lost(error: Error, dataDir: string): CliError {
-  // What was to be sent could not be read.
+  // Reading the request body failed.
   if (error instanceof CliError) return error;
   const code = 'code' in error ? String(error.code) : '';
   if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))

@@ -1,4 +1,4 @@
-/** `near` and `admit`: into a team nearby, and the other side of it. */
+/** The two sides of pairing: `near` joins a nearby team, and `admit` accepts a nearby device. */
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DoorInfo, NeighbourInfo, NeighboursInfo, Status } from '../contract/index.ts';
@@ -7,11 +7,11 @@ import type { Invocation } from './invocation.ts';
 import { at, type Ask } from './member-client.ts';
 import { show, table } from './table.ts';
 
-/** A neighbour is heard within 3 s, as a rule. */
+/** Discovery usually takes less than 3 s. */
 const SEARCH_MS = 7_000;
 const LOOK_EVERY_MS = 500;
 
-/** Lists who lets somebody in, or asks one of them. 2: nobody is there. */
+/** Lists nearby teams that accept pairing, or joins one. Exits with 2 if none is found. */
 export async function near(call: Invocation): Promise<ExitCode> {
   const wanted = call.words[0];
   const found = await search(call, wanted);
@@ -21,7 +21,7 @@ export async function near(call: Invocation): Promise<ExitCode> {
   return rows.length === 0 ? 2 : 0;
 }
 
-/** Opens the door, and ends once somebody is in. 4: it was closed before. */
+/** Accepts pairing requests until one device is admitted. Exits with 4 if pairing ends first. */
 export async function admit(call: Invocation): Promise<ExitCode> {
   const door = async (ask: Omit<Ask, 'path'> = {}): Promise<DoorInfo> =>
     (await call.client.json({ ...ask, path: at('door') })) as DoorInfo;
@@ -31,7 +31,7 @@ export async function admit(call: Invocation): Promise<ExitCode> {
   );
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   process.once('SIGINT', () => terminal.close());
-  // Ctrl-C, or the end of what is read: nobody is there to compare anything.
+  // Resolves on Ctrl-C or end of input.
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
   let isOver = false;
   void gone.then(() => (isOver = true));
@@ -120,7 +120,7 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
   }
 }
 
-/** The end of what is typed, and Ctrl-C, are no yes. */
+/** Ctrl-C and end of input count as no. */
 async function saysYes(question: string): Promise<boolean> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
@@ -131,7 +131,7 @@ async function saysYes(question: string): Promise<boolean> {
 
 const isYes = (said: string): boolean => /^y(es)?$/i.test(said.trim());
 
-/** `undefined`: it goes on, or this device came in a moment ago. */
+/** Returns `undefined` while pairing is in progress or has just succeeded. */
 async function failureOf(call: Invocation): Promise<string | undefined> {
   try {
     const { asked } = (await call.client.json({ path: at('neighbours') })) as NeighboursInfo;
@@ -142,7 +142,7 @@ async function failureOf(call: Invocation): Promise<string | undefined> {
   }
 }
 
-/** False also when the device has gone meanwhile. */
+/** Returns whether the device was admitted. It may have disconnected in the meantime. */
 async function answer(call: Invocation, member: string, isWelcome: boolean): Promise<boolean> {
   try {
     await call.client.json({ method: 'POST', path: at('door', 'answer'), body: JSON.stringify({ member, isWelcome }) });

@@ -1,4 +1,4 @@
-/** An empty answer about a bucket may only mean that its name has a slip in it: a backup of nothing must not look like one. */
+/** Warns if a bucket does not exist, so that a mistyped name does not silently produce an empty list or backup. */
 import type { BucketPage } from '../contract/index.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
@@ -7,11 +7,11 @@ import { showName } from './table.ts';
 const NAMED_MAX = 10;
 
 export async function warnOfNoBucket(call: Invocation, bucket: string): Promise<void> {
-  // What was asked for is done: a member that stops right after takes nothing from it.
+  // The command has already succeeded, so ignore a failure of this check.
   const { buckets, partial } = (await call.client
     .json({ path: at('buckets') })
     .catch(() => ({}))) as Partial<BucketPage>;
-  // Devices that are away may have it.
+  // With a partial list, offline devices may have the bucket.
   if (buckets === undefined || partial !== undefined || buckets.includes(bucket)) return;
   const more = buckets.length > NAMED_MAX ? ', …' : '';
   const others =

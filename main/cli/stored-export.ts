@@ -1,4 +1,4 @@
-/** `ringleaf export --from FOLDER`: a backup of what lies on the disk, without the member and its key. */
+/** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { folderRefusal } from '../status/folder.ts';

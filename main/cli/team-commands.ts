@@ -22,7 +22,7 @@ import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
-/** The member's own default. */
+/** The member's default page size. */
 const ROWS = 100;
 
 export async function ls(call: Invocation): Promise<ExitCode> {
@@ -108,7 +108,7 @@ export function conflicts(call: Invocation): Promise<ExitCode> {
   });
 }
 
-/** What a list may lack. */
+/** Notes that a list is incomplete. */
 function missing(partial: readonly number[] | undefined): string {
   return partial === undefined ? '' : `${partial.length} partitions could not be reached\n`;
 }
@@ -227,7 +227,7 @@ export function join(call: Invocation): Promise<ExitCode> {
   return show<{ name: string }>(call, { method: 'POST', path: at('join'), body }, ({ name }) => `joined ${name}\n`);
 }
 
-/** With an option, from now on; an empty person is nobody. */
+/** Shows the names, and sets those given as options. An empty `--person` clears the user's name. */
 export function names(call: Invocation): Promise<ExitCode> {
   const name = call.option('name');
   const body = JSON.stringify({ ...(name !== undefined && { name }), ...personGiven(call) });
@@ -247,7 +247,7 @@ function personGiven(call: Invocation): { readonly person?: string | null } {
   return person === undefined ? {} : { person: person || null };
 }
 
-/** 0 once it has left; 4 while others do not have everything yet: it goes on by itself. */
+/** Exits with 0 once the device has left, or with 4 while the handoff continues in the background. */
 export async function leave(call: Invocation): Promise<ExitCode> {
   const body = JSON.stringify({ force: call.force });
   const answer = (await call.client.json({ method: 'POST', path: at('leave'), body })) as LeaveResult;
@@ -257,7 +257,7 @@ export async function leave(call: Invocation): Promise<ExitCode> {
   return answer.status === 'left' ? 0 : 4;
 }
 
-/** By member id, or by a name that one member alone has. */
+/** Removes a member by id or by unique name. */
 export async function remove(call: Invocation): Promise<ExitCode> {
   const wanted = call.word(0, 'MEMBER (its id or name)');
   const all = (await call.client.json({ path: at('members') })) as readonly MemberInfo[];
@@ -276,7 +276,7 @@ export async function watch(call: Invocation): Promise<ExitCode> {
   return 5;
 }
 
-/** For people, a page that deletions have left short is filled from the next ones. */
+/** Without `--json`, fills a page that deleted keys have shortened from the following pages. */
 async function showPage(call: Invocation, ask: Ask, toText: (page: KeyPage) => string): Promise<ExitCode> {
   let page = (await call.client.json(ask)) as KeyPage;
   const limit = Number(call.option('limit') ?? ROWS);

@@ -1,4 +1,4 @@
-/** Commands that take data out of a team and bring it in: backups and spreadsheets. */
+/** The `export` and `import` commands, for backups and spreadsheets. */
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -17,12 +17,12 @@ import { show as printable, showName, table } from './table.ts';
 
 const HALF_IMPORTED =
   'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
-/** Only a spreadsheet is called so; what else comes with a bucket is one, unless it is called a backup. */
+/** With `--bucket`, any file counts as a spreadsheet unless it looks like a backup. These names always do. */
 const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm)$/i;
 const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
-/** A workbook without a record has 3 KB. */
+/** An empty workbook has about 3 KB. */
 const EMPTY_TABLE_BYTES_MAX = 4_096;
-/** What the lines of a backup call their keys. */
+/** The name of the key field in backup lines. */
 const KEY_NAME = 'key';
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
@@ -66,7 +66,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
-/** What was exported may be something else than was meant. */
+/** Warns if the export is probably not what the user intended. */
 async function warnOfOther(
   call: Invocation,
   {
@@ -89,7 +89,7 @@ async function warnOfOther(
     );
 }
 
-/** What the export may lack. The trailers are there once all of it was read. */
+/** Warns if the export may be incomplete. Call this after the body is read, when the trailers are available. */
 async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<void> {
   const away = answer.headers['x-away'];
   if (typeof away === 'string') await warnOfAbsent(call, 'this export may be old', away.split(', '));
@@ -119,14 +119,14 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   return importNamed(call, await openFile(file));
 }
 
-/** A backup, whose lines name their buckets and keys. */
+/** Imports a backup, whose lines name their own buckets and keys. */
 function importNamed(call: Invocation, body: Readable): Promise<ExitCode> {
   if ([undefined, KEY_NAME].includes(call.option('key'))) return importBackup(call, body);
   body.destroy();
   throw new CliError(1, 'the lines of a backup name their keys, so it takes no --key; nothing was written');
 }
 
-/** A backup, whatever it is called: no spreadsheet begins so. What was looked at is read again. */
+/** Detects a backup by its leading brace, without consuming the stream. */
 async function beginsAsJson(body: Readable): Promise<boolean> {
   await new Promise((resolve) => {
     body.once('readable', resolve).once('end', resolve).once('error', resolve);
@@ -235,7 +235,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
   return failureCode(report.failures.map(({ code }) => code));
 }
 
-/** How the file was understood, where that may be otherwise than it was meant. */
+/** Describes how the file was interpreted, where that may surprise the user. */
 function remarksOn({
   sheet,
   headerRow,
@@ -265,7 +265,7 @@ function remarksOn({
   ];
 }
 
-/** Rows that became records of their own, or would, where a window asks whether they are about others. */
+/** Warns of rows that become new records although their names look like reformatted existing keys. */
 function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetReport, undo: string): void {
   const [first] = respelled;
   if (first === undefined) return;
@@ -281,14 +281,14 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
   );
 }
 
-/** @throws CliError where a member that stopped has written a part. */
+/** @throws CliError with advice on resuming if the member stopped during the import. */
 function finished(call: Invocation, ask: Ask): Promise<unknown> {
   return call.client.json(ask).catch((error: unknown) => {
     throw error instanceof BrokenOff && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
   });
 }
 
-/** 4: the same file may do better later, and goes on then. */
+/** Returns 4 if importing the same file again may succeed. */
 function failureCode(codes: readonly ErrorCode[]): ExitCode {
   if (codes.length === 0) return 0;
   return codes.some((code) => exitCodeOf(code) === 4) ? 4 : 1;

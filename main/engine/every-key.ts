@@ -74,7 +74,10 @@ export async function* readKeys<T>(
 export function mustBeWhole(partial: readonly number[], isMaybeStale = false, silent?: readonly string[]): void {
   const facts = { needed: Math.max(1, partial.length), acks: 0, durable: 0, ...(silent && { silent }) };
   if (partial.length > 0)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partitionsUnreachable', { count: String(partial.length) }), facts);
-  if (isMaybeStale)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('listMayBeIncomplete'), facts);
+    throw new ApiError(
+      'QUORUM_UNREACHABLE',
+      t.phrase('partitionsUnreachable', { count: String(partial.length) }),
+      facts,
+    );
+  if (isMaybeStale) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('listMayBeIncomplete'), facts);
 }

@@ -1,17 +1,15 @@
 /**
- * Frees the parts of files that no key has any more: neither now, nor in its history, nor in a sibling.
+ * Garbage-collects the parts of files that no key refers to, in any sibling or retained version.
  *
- *     coming ──put──► kept ──no version has it──► unused ──each device was there since, an hour later, still so──► parts deleted
+ *     coming ──put──► kept ──no version has it──► unused ──all devices seen since, and an hour later──► parts deleted
  *        └──a month without a put───────────────────┘
  *
- * That a file is unused is noted in the team, so that whoever restores an old version meanwhile takes the note
- * back, and another member can go on where this one stops. A device that was away may have renamed or restored the
- * file meanwhile: so the note lists who was not heard since, and each look takes those off who are there. They need
- * not be there together: whoever adds the same file again after that gets a new id for it (`files.ts`). Parts are
- * deleted like any key: a device that was away hears of it.
+ * The `unused` state is a replicated note. Restoring an old version revokes it, and any member can continue another's
+ * work. An offline device may have renamed or restored the file, so the note lists the members not seen since, and each
+ * sweep removes those that are online. They need not be online together, because a later upload of the same file gets a
+ * new id (`files.ts`). Parts are deleted like any key, so offline devices learn of the deletion.
  *
- * Members take turns by the hour, a file at one of them at a time: a member of a release without files has its
- * turn too, and the next one does its work.
+ * Each hour, each file is assigned to one member. If that member's release has no files, a later one does the work.
  */
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -30,19 +28,19 @@ export interface CollectorInit {
   readonly self: string;
   readonly log: Log;
   readonly wallMs: () => number;
-  /** The date by which notes get old: a clock may be a month ahead for a while. */
+  /** The time by which notes age. It is unaffected by a clock that temporarily runs a month ahead. */
   readonly earliestMs: () => number;
 }
 
 const HOUR_MS = 3_600_000;
-/** For so long a broken upload can go on. */
+/** How long an interrupted upload can be resumed. */
 const COMING_MS = 30 * 24 * HOUR_MS;
 const FIRST_MS = 600_000;
-/** With more devices away, nothing is freed: a note has to hold their ids. */
+/** With more offline devices, nothing is collected, because a note must list them all. */
 const UNHEARD_MAX = 1_000;
-/** These write no more. Whoever is on its way in or out may have taken a file into use while it was off. */
+/** Members with these statuses no longer write. Joining and leaving members may have used a file while offline. */
 const GONE: ReadonlySet<string> = new Set(['left', 'removed']);
-/** Between two files: people come first. */
+/** A pause between files, to favour interactive requests. */
 const REST_MS = 50;
 
 export class Collector {
@@ -54,17 +52,16 @@ export class Collector {
     void this.#goOn();
   }
 
-  /** The member whose turn is next does the rest. */
   stop(): void {
     this.#stopped.abort();
   }
 
-  /** Looks at each file whose turn it is here. */
+  /** Checks each file that is assigned to this member. */
   async sweep(): Promise<void> {
     const { parts } = this.#init;
     const unused: string[] = [];
     const failures: unknown[] = [];
-    // A file that cannot be looked at now must not hold up those behind it.
+    // One failing file must not block the rest.
     const attempt = (work: () => Promise<void>): Promise<void> =>
       work().catch((error: unknown) => void failures.push(error));
     for await (const id of parts.files()) {
@@ -80,7 +77,7 @@ export class Collector {
       const name = elsewhere.get(id);
       await attempt(async () => {
         if (name !== undefined) await parts.claim(id, name, 'kept');
-        // Somebody may have put it under a key again while all others were looked through.
+        // Check again: the file may have been reused during the scan of all keys.
         else if (await this.#isUnused(id)) await parts.drop(id);
       });
     }
@@ -101,7 +98,9 @@ export class Collector {
     }
   }
 
-  /** Noted an hour ago, and still so, and no device was away all the time since. */
+  /**
+   * True if the file has been marked unused for an hour, is still unreferenced, and every device has been seen since.
+   */
   async #isUnused(id: string): Promise<boolean> {
     const { engine, parts } = this.#init;
     const owners = await parts.owners(id);
@@ -119,7 +118,7 @@ export class Collector {
     for (const owner of owners) {
       const unheard = owner.unheard?.filter((member) => absent.has(member)) ?? [...absent];
       const ageMs = this.#ageMs(owner);
-      // A note of a clock that was years ahead would stand for years.
+      // Rewrite a note dated far in the future, which would otherwise not expire for years.
       const isNoted = owner.state === 'unused' && (owner.unheard?.length ?? 0) === unheard.length && ageMs > -COMING_MS;
       if (!isNoted) await parts.claim(id, owner, 'unused', unheard);
       isUnused &&= isNoted && unheard.length === 0 && ageMs >= HOUR_MS;
@@ -127,12 +126,12 @@ export class Collector {
     return isUnused;
   }
 
-  /** Below zero while the date has not reached that of the note. */
+  /** Negative if the note is dated in the future. */
   #ageMs({ writtenAt }: Owner): number {
     return this.#init.earliestMs() - writtenAt;
   }
 
-  /** @param absent Gets those who did not tell of their versions. */
+  /** @param absent Collects the members that did not report their history. */
   async #isKept(id: string, owner: Owner, absent: Set<string>): Promise<boolean> {
     const { engine, parts } = this.#init;
     const { bucket, key, state } = owner;
@@ -159,7 +158,7 @@ export class Collector {
     absent: Set<string>,
   ): Promise<boolean> {
     const outcome = await executePatiently(this.#init.engine, { kind: 'history', ...name, withOlder: true });
-    // Those who are there know nothing of the key any more, not even its deletion.
+    // The reachable owners have no trace of the key, not even a tombstone.
     const isForgotten = outcome.kind === 'unreachable' && (outcome.silent?.length ?? 0) > 0;
     const {
       versions,
@@ -170,7 +169,10 @@ export class Collector {
     return versions.some(has) || !isWhole;
   }
 
-  /** A member of a release without files may have copied or renamed one without a word here. @returns where each of them is, if anywhere. */
+  /**
+   * Scans all keys for these files, because a release without file support may have copied or renamed one without a
+   * note. @returns a key for each file found.
+   */
   async #underAnyKey(ids: ReadonlySet<string>): Promise<ReadonlyMap<string, KeyName>> {
     const { engine } = this.#init;
     const found = new Map<string, KeyName>();

@@ -1,4 +1,4 @@
-/** Cuts a stream into parts of one size; the last may be shorter. Holds one part at a time. */
+/** Splits a stream into parts of equal size; the last may be shorter. Buffers one part at a time. */
 
 export async function* cutInParts(body: AsyncIterable<Buffer>, partBytes: number): AsyncGenerator<Buffer, void> {
   let part = Buffer.allocUnsafeSlow(partBytes);
@@ -11,7 +11,7 @@ export async function* cutInParts(body: AsyncIterable<Buffer>, partBytes: number
       filled += count;
       if (filled < partBytes) break;
       yield part;
-      // Whoever was given the last one may hold it still.
+      // Allocate a new buffer, because the consumer may still hold the previous one.
       part = Buffer.allocUnsafeSlow(partBytes);
       filled = 0;
     }

@@ -1,8 +1,8 @@
-/** How much of a disk files may take: people's notes need the rest. */
+/** Limits the disk space for files, to leave a reserve for notes and records. */
 import { statfs } from 'node:fs/promises';
 import { RESERVE_BYTES } from '../../p2p/bounds.ts';
 
-/** @param dir On the disk that is meant. */
+/** @param dir Any path on the disk. */
 export async function roomForFiles(dir: string): Promise<number> {
   const { bavail, bsize } = await statfs(dir);
   return bavail * bsize - RESERVE_BYTES;

@@ -1,7 +1,7 @@
 /**
- * Addresses at which a browser gets a version by itself: it writes a download to the disk as it comes, goes on with one that
- * broke off, and plays a film from any place. It sends no token there, and keeps the address in its history: so each
- * address is a secret of its own, for one version and for a time.
+ * Download links let the browser fetch a version itself, so it can stream to disk, resume and seek in videos. The
+ * browser sends no token and keeps the URL in its history, so each link is its own secret, valid for one version and a
+ * limited time.
  */
 import { randomBytes } from 'node:crypto';
 import type { KeyName } from '../contract/index.ts';
@@ -11,18 +11,18 @@ export interface FileLink {
   readonly dot: string;
 }
 
-/** First segment of their paths. */
+/** The first segment of a link's path. */
 export const LINKS_DIR = 'files';
 
 const ID_BYTES = 18;
-/** Of windows that are open: each file that somebody looks at takes one at most. */
+/** Each file shown in an open window needs at most one link. */
 const LINKS_MAX = 1_024;
-/** A film may stand still over lunch, and a download wait for a better network. */
+/** Long enough for a paused video or a stalled download. */
 const UNUSED_MS = 12 * 3_600_000;
 
 export class FileLinks {
   readonly #now: () => number;
-  /** That was used longest ago first. */
+  /** Least recently used first. */
   readonly #links = new Map<string, FileLink & { readonly usedMs: number }>();
 
   constructor(now: () => number = () => performance.now()) {

@@ -1,10 +1,10 @@
 /**
- * Files of any size up to 2 GiB, each under a key like any value:
+ * Stores files of up to 2 GiB, each under a key like any value:
  *
- *     body ─► cut ─► parts, a few at a time ─► record of the file ─► put under its key
- *     key ─► record ─► parts, read a little ahead, each checked against its hash ─► bytes
+ *     body ─► split ─► write parts, a few at a time ─► manifest ─► put under the key
+ *     key ─► manifest ─► read parts ahead, verifying each hash ─► bytes
  *
- * A file without its record is not there. Neither way ever holds more than a few parts.
+ * A file exists only once its manifest is written. Neither direction buffers more than a few parts.
  */
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
@@ -19,51 +19,50 @@ import type { ScarceFiles } from './scarce-files.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface Incoming extends KeyName {
-  /** Content type of the file. */
   readonly contentType: string;
-  /** The same for each attempt to upload one file; `undefined`: there is only this one. */
+  /** Identifies all attempts of one upload. Without it, the upload cannot be resumed. */
   readonly uploadId?: string;
-  /** Where the body begins: what is before it is there from an earlier attempt. */
+  /** The body's offset. An earlier attempt has stored the bytes before it. */
   readonly from?: number;
   /** Size of the whole file, if it is known. */
   readonly size?: number;
-  /** This device alone is enough, if there is no other. */
+  /** Accepts a local-only write if no other device is reachable. */
   readonly w?: 'any';
 }
 
-/** An upload that goes on, or begins. */
+/** A new or resumed upload. */
 interface Begun {
   readonly id: string;
-  /** What is there of it, in order. */
+  /** The parts already stored, in order. */
   readonly parts: readonly KnownPart[];
 }
 
-/** Which file a part belongs to. A page from before an update does not say its id. */
+/** Identifies the file that a part belongs to. Pages loaded from an older release send no `fileId`. */
 interface OfUpload {
   readonly uploadId: string;
   readonly fileId?: string | undefined;
 }
 
-/** The record to put under the key of a file. */
+/** An encoded manifest, to be written under the file's key. */
 export interface FileRecord {
   readonly value: Buffer;
   readonly contentType: string;
 }
 
-/** Parts of one file that are written at once: more would take memory and bring nothing. */
+/** Concurrent part writes per file. More would use memory without being faster. */
 const WRITTEN_AT_ONCE = 4;
 const READ_AHEAD = 4;
 const MEBIBYTE = 1024 * 1024;
-/** Parts between two looks at the room on the disk: 64 MiB. */
+/** Free disk space is checked after this many parts (64 MiB). */
 const LOOK_EVERY = 128;
 
 export interface FilesInit {
   readonly engine: PartsEngine;
-  /** Bytes that the disk of this device has left for files. */
+  /** Returns the local disk space available for files. */
   readonly roomBytes: () => Promise<number>;
-  /** What this device keeps of files that were opened here, and its id. */
+  /** The local cache of opened files, and this member's id. */
   readonly kept?: { readonly opened: OpenedParts; readonly self: string };
-  /** Remembers files whose parts may be on this device alone. */
+  /** Tracks files whose parts may exist only on this device. */
   readonly scarce?: Pick<ScarceFiles, 'note' | 'inherited'>;
 }
 
@@ -84,12 +83,12 @@ export class Files {
     this.#opened = kept?.opened;
   }
 
-  /** Whole parts from the start that are there from earlier attempts: the next one may go on behind them. */
+  /** Returns the contiguous parts from earlier attempts, after which an upload can resume. */
   async received(name: KeyName, uploadId: string): Promise<readonly KnownPart[]> {
     return fromStart((await this.#resume(name, uploadId)).parts);
   }
 
-  /** For who sends each part by itself. @throws ApiError `VALUE_TOO_LARGE`. */
+  /** Starts or resumes an upload whose parts are sent separately. @throws ApiError `VALUE_TOO_LARGE`. */
   async begin(name: KeyName, uploadId: string, size: number): Promise<Begun> {
     checkFileSize(size);
     await this.folders.mustFit(name, size);
@@ -99,7 +98,7 @@ export class Files {
     return begun;
   }
 
-  /** @returns its hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
+  /** @returns the part's hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async storePart(
     name: KeyName,
     {
@@ -121,7 +120,7 @@ export class Files {
     return hash;
   }
 
-  /** The record to put under the key of an upload whose parts are all there. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`. */
+  /** Builds the manifest of a completed upload. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`. */
   async recordOf(
     name: KeyName,
     {
@@ -154,7 +153,8 @@ export class Files {
     const before = from === 0 ? [] : partsBefore(known, from);
     await this.parts.claim(id, incoming, 'coming');
     const written = await this.#write(id, { incoming, before, known, bytesMax }, body).catch((error: unknown) => {
-      // Nobody can go on with an upload that has no name, or has no room. If the key has the file already, the collector sees it.
+      // An upload without an id or without space cannot be resumed. If the key already has the file, the collector
+      // keeps it.
       if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE'))
         void quiet(this.parts.claim(id, incoming, 'unused'));
       throw error;
@@ -172,7 +172,7 @@ export class Files {
     });
   }
 
-  /** Bytes of a file from `start` to before `end`. @throws ApiError `QUORUM_UNREACHABLE`. */
+  /** Streams a file's bytes; `end` is exclusive. @throws ApiError `QUORUM_UNREACHABLE`. */
   async *read(manifest: Manifest, start = 0, end = manifest.size): AsyncGenerator<Buffer, void> {
     const { partBytes } = manifest;
     await this.#opened?.touch(manifest.id);
@@ -181,7 +181,7 @@ export class Files {
     const first = Math.floor(start / partBytes);
     let next = first;
     for (let index = first; index < last; index += 1) {
-      // The first one tells whether the file can be had: others are not asked for before.
+      // Read ahead only after the first part has shown that the file is available.
       const until = index === first ? first + 1 : Math.min(last, index + READ_AHEAD);
       for (; next < until; next += 1) ahead.push(quiet(this.parts.read(manifest, next, next > first)));
       const part = await ahead.shift();
@@ -191,9 +191,9 @@ export class Files {
   }
 
   /**
-   * Puts the record of a file under a key: its parts stay for as long as the key has a version with it.
-   * @throws ApiError `NOT_FOUND` where its parts are gone: a file that nobody could open must not look like one.
-   * `QUORUM_UNREACHABLE` where a part of an upload has too few copies, unless `w` is `any`.
+   * Writes a manifest through `put`, and protects its parts while the key has a version that refers to them.
+   * @throws ApiError `NOT_FOUND` if parts are missing, so that no unreadable file is listed. `QUORUM_UNREACHABLE` if an
+   * uploaded part has too few copies, unless `w` is `any`.
    */
   async keep(
     { w, ...name }: KeyName & { readonly w?: unknown },
@@ -212,14 +212,14 @@ export class Files {
     const scarce = owner?.state === 'coming' ? await this.#copies.complete(manifest, w) : undefined;
     if (scarce !== undefined && w !== 'any') throw tooFewCopies(manifest, scarce);
     const written = await put();
-    // Without it they only go later, once nothing has them.
+    // If this note fails, the parts are merely collected later once they are unreferenced.
     void quiet(this.parts.claim(manifest.id, name, 'kept'));
     return scarce === undefined ? written : asFarAs(scarce, written);
   }
 
   /**
-   * Goes on with an upload, or with a file that is in use. Else the id is new: whoever has found the same file unused
-   * deletes its parts without having heard of this upload.
+   * Reuses the id of an unfinished upload or of a file in use. Otherwise picks a new id, because a collector that is
+   * unaware of this upload may be deleting the old parts.
    */
   async #resume(name: KeyName, uploadId: string): Promise<Begun> {
     const start = startOfUpload(name, uploadId);
@@ -229,8 +229,7 @@ export class Files {
 
   async #idOf(name: KeyName, { uploadId, fileId }: OfUpload): Promise<string> {
     const id = fileId ?? (await this.parts.inUse(name, startOfUpload(name, uploadId)));
-    if (id === undefined)
-      throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
+    if (id === undefined) throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
     return id;
   }
 
@@ -265,7 +264,7 @@ export class Files {
       bytes += piece.length;
       if (bytes > FILE_BYTES_MAX) throw tooLarge();
       if (bytes > room) room = await this.folders.mustFit(incoming, bytes);
-      // The size may not be known, and others write too.
+      // The size may be unknown, and other writes use the disk too.
       if (written.length % LOOK_EVERY === LOOK_EVERY - 1) await this.#mustHaveRoom();
       const part = { index: before.length + written.length, bytes: piece, hash: sha256(piece) };
       written.push({ index: part.index, size: piece.length, hash: part.hash });
@@ -281,8 +280,7 @@ export class Files {
   }
 
   async #mustHaveRoom(): Promise<void> {
-    if ((await this.#roomBytes()) <= 0)
-      throw new ApiError('VALUE_TOO_LARGE', t.phrase('diskFullDuringUpload'));
+    if ((await this.#roomBytes()) <= 0) throw new ApiError('VALUE_TOO_LARGE', t.phrase('diskFullDuringUpload'));
   }
 
   async #mustFit(bytes: number): Promise<void> {
@@ -308,12 +306,17 @@ function tooFewCopies({ hashes }: Manifest, { index, needed, holders }: ScarcePa
   const facts = { needed, acks: holders.length, durable: holders.length };
   return new ApiError(
     'QUORUM_UNREACHABLE',
-    t.phrase('partLacksCopies', { part: String(index + 1), parts: String(hashes.length), copies: String(holders.length), needed: String(needed) }),
+    t.phrase('partLacksCopies', {
+      part: String(index + 1),
+      parts: String(hashes.length),
+      copies: String(holders.length),
+      needed: String(needed),
+    }),
     facts,
   );
 }
 
-/** A file has no more copies than the part with the fewest. */
+/** Reports only as many copies as the least replicated part has. */
 function asFarAs({ holders }: ScarcePart, written: WriteResult): WriteResult {
   const copies = written.copies.filter(({ member }) => holders.includes(member));
   return { ...written, copies, acks: Math.min(written.acks, holders.length), hereOnly: true };
@@ -323,7 +326,10 @@ function tooLarge(): ApiError {
   return new ApiError('VALUE_TOO_LARGE', t.phrase('fileTooLarge', { max: String(FILE_BYTES_MAX) }));
 }
 
-/** What is there need not be stored again. If it turns out to be of another file, the room is looked at while that is written. */
+/**
+ * Counts the bytes that need not be stored again. If they belong to a different file, space is checked during the
+ * upload.
+ */
 function bytesOf(known: readonly KnownPart[]): number {
   return known.reduce((sum, { size }) => sum + size, 0);
 }
@@ -332,7 +338,10 @@ function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
   return startOfIds(bucket, key, uploadId);
 }
 
-/** Whole parts without a gap, up to the first place with several: only who has the file knows which of them is its own. */
+/**
+ * Returns the contiguous full parts, stopping at an index with several candidates. Only the uploader knows which is
+ * right.
+ */
 function fromStart(parts: readonly KnownPart[]): readonly KnownPart[] {
   const end = parts.findIndex(
     ({ index, size }, at) => index !== at || size !== PART_BYTES || parts[at + 1]?.index === at,
@@ -340,7 +349,7 @@ function fromStart(parts: readonly KnownPart[]): readonly KnownPart[] {
   return end < 0 ? parts : parts.slice(0, end);
 }
 
-/** @throws ApiError `BAD_REQUEST` where something before it is missing. */
+/** @throws ApiError `BAD_REQUEST` if a part before `from` is missing. */
 function partsBefore(known: readonly KnownPart[], from: number): readonly KnownPart[] {
   const parts = fromStart(known);
   const count = from / PART_BYTES;
@@ -351,7 +360,7 @@ function partsBefore(known: readonly KnownPart[], from: number): readonly KnownP
   );
 }
 
-/** Whoever waits for it hears of a failure; nobody may be waiting yet, or any more. */
+/** Marks a promise's rejection as handled. A caller that awaits it still gets the error. */
 function quiet<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined);
   return promise;

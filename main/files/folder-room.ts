@@ -1,10 +1,9 @@
 /**
- * How many bytes of files a bucket may have. The bound is a note beside the parts of files, so that each release keeps it and
- * hands it on:
+ * Per-bucket quotas for files. A quota is a note in the parts bucket, so that every release stores and replicates it:
  *
  *     limit/hash of the bucket    {"bucket", "bytesMax"}
  *
- * Only a bucket with a bound is counted, and only before a file comes: no write of a small value looks for it.
+ * Usage is counted only for buckets with a quota, and only before an upload. Small writes never check it.
  */
 import * as v from 'valibot';
 import { expect } from '../engine/answers.ts';
@@ -32,14 +31,14 @@ export class FolderRoom {
     return { bucket, bytes: await this.#bytesIn({ bucket, key: '' }), bytesMax: await this.#limitOf(bucket) };
   }
 
-  /** @param bytesMax `null`: none. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
+  /** @param bytesMax `null` removes the quota. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async limit(bucket: string, bytesMax: number | null): Promise<void> {
     await this.#parts.note(noteOf(bucket), bytesMax === null ? undefined : { bucket, bytesMax });
   }
 
   /**
-   * Room for a file under a key, whose present one it replaces.
-   * @throws ApiError `VALUE_TOO_LARGE` if `size` is more.
+   * Returns the space available for a file that replaces the one under this key.
+   * @throws ApiError `VALUE_TOO_LARGE` if `size` exceeds it.
    */
   async mustFit(name: KeyName, size: number): Promise<number> {
     const bytesMax = await this.#limitOf(name.bucket);
@@ -48,7 +47,12 @@ export class FolderRoom {
     if (size > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        t.phrase('fileExceedsQuota', { folder: name.bucket, max: inMegabytes(bytesMax), room: inMegabytes(room), size: inMegabytes(size) }),
+        t.phrase('fileExceedsQuota', {
+          folder: name.bucket,
+          max: inMegabytes(bytesMax),
+          room: inMegabytes(room),
+          size: inMegabytes(size),
+        }),
       );
     return room;
   }
@@ -58,7 +62,7 @@ export class FolderRoom {
     return noted.success ? noted.output.bytesMax : null;
   }
 
-  /** Of all files but that under `key`. */
+  /** Sums the sizes of the bucket's files, except the one under `key`. */
   async #bytesIn({ bucket, key: but }: KeyName): Promise<number> {
     let bytes = 0;
     let after: string | undefined;

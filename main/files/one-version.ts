@@ -1,6 +1,6 @@
 /**
- * Finds one version of a key. One device that has it is enough, and mostly this one has. A device whose disk refuses
- * writes lacks what others have written since, and no history has what is not replaced yet: so the others are asked last.
+ * Finds one version of a key. One replica that has it is enough, usually the local one. A quorum read comes last: a
+ * device with a read-only disk lacks newer writes, and the history does not include current versions.
  */
 import { ApiError } from '../contract/api-error.ts';
 import type { HistoryResult, KeyName, ReadResult, Sibling } from '../contract/index.ts';
@@ -13,7 +13,10 @@ export interface Asked {
   ) => HistoryResult | Promise<HistoryResult>;
 }
 
-/** @returns `undefined`: nobody has it. @throws ApiError `QUORUM_UNREACHABLE` where too few devices are there to know. */
+/**
+ * @returns `undefined` if no device has the version. @throws ApiError `QUORUM_UNREACHABLE` if too few devices replied
+ * to be sure.
+ */
 export async function findVersion({ get, history }: Asked, name: KeyName, dot: string): Promise<Sibling | undefined> {
   const isIt = (one: Sibling): boolean => one.dot === dot;
   const r = 'one';
@@ -23,16 +26,12 @@ export async function findVersion({ get, history }: Asked, name: KeyName, dot: s
   return earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt) ?? versionIn(earlier, dot);
 }
 
-/** The same for who has looked at what is not replaced yet. */
+/** Like `findVersion`, for a caller that has already checked the current siblings. */
 export function versionIn({ versions, replies, partial }: HistoryResult, dot: string): Sibling | undefined {
   const found = versions.find((one) => one.dot === dot);
   const silent = partial?.silent ?? [];
   if (found !== undefined || silent.length === 0) return found;
   const asked = new Set([...replies.map(({ member }) => member), ...silent]).size;
   const facts = { needed: asked, acks: asked - silent.length, durable: 0, silent };
-  throw new ApiError(
-    'QUORUM_UNREACHABLE',
-    t.phrase('versionUnreachable', { count: String(silent.length) }),
-    facts,
-  );
+  throw new ApiError('QUORUM_UNREACHABLE', t.phrase('versionUnreachable', { count: String(silent.length) }), facts);
 }

@@ -1,17 +1,16 @@
 /**
- * Parts that were opened on this device and are kept on others: here they can be opened again while those are off.
- * Derived: the folder may be deleted, and each part is checked against its hash when it is read.
+ * Caches parts that were opened here but are stored on other devices, so that they can be reopened offline. The folder
+ * may be deleted at any time, and each part is verified against its hash when read.
  *
- *     opened/TEAM/ID of the file/number of the part        the file that was opened longest ago goes first
+ *     opened/TEAM/file id/part number        the least recently opened file is evicted first
  */
 import { mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 export interface OpenedInit {
-  /** Of this device's data. */
   readonly dataDir: string;
   readonly team: string;
-  /** Bytes that the disk of this device has left for files. */
+  /** Returns the local disk space available for files. */
   readonly roomBytes: () => Promise<number>;
   readonly bytesMax?: number;
   readonly wallMs?: () => number;
@@ -19,15 +18,15 @@ export interface OpenedInit {
 
 const DIR = 'opened';
 const BYTES_MAX = 4 * 1024 * 1024 * 1024;
-/** What nobody opens again, or was deleted since, does not stay for ever. */
+/** Files that are not reopened, including deleted ones, expire after this time. */
 const UNUSED_MS = 30 * 24 * 3_600_000;
-/** Parts written between two looks at what there is. */
+/** Eviction runs after this many parts. */
 const LOOK_EVERY = 256;
 
 export class OpenedParts {
   readonly #init: OpenedInit;
   readonly #dir: string;
-  /** Files of which there is something. */
+  /** The ids of the files with cached parts. */
   #files: Promise<Set<string>> | undefined;
   #written = 0;
 
@@ -36,13 +35,13 @@ export class OpenedParts {
     this.#dir = join(init.dataDir, DIR, init.team);
   }
 
-  /** `undefined`: it is not here. */
+  /** Returns `undefined` if the part is not cached. */
   async read(id: string, index: number): Promise<Buffer | undefined> {
     if (!(await this.#known()).has(id)) return undefined;
     return readFile(this.#pathOf(id, index)).catch(() => undefined);
   }
 
-  /** Never fails: without it the part is fetched again. */
+  /** Never fails. A part that is not cached is fetched again. */
   async keep(id: string, index: number, bytes: Uint8Array): Promise<void> {
     try {
       if ((await this.#init.roomBytes()) < bytes.length) return;
@@ -53,11 +52,11 @@ export class OpenedParts {
       if (this.#written % LOOK_EVERY === 0) await this.#makeRoom();
       this.#written += 1;
     } catch {
-      // A disk that refuses has told of it elsewhere.
+      // Disk errors are reported by the store.
     }
   }
 
-  /** It was opened now. */
+  /** Marks a file as recently used. */
   async touch(id: string): Promise<void> {
     const now = new Date(this.#nowMs);
     if ((await this.#known()).has(id)) await utimes(join(this.#dir, id), now, now).catch(() => undefined);
@@ -73,7 +72,7 @@ export class OpenedParts {
   }
 
   async #load(): Promise<Set<string>> {
-    // Of a team that this device has left. A folder that cannot be deleted is in nobody's way.
+    // Remove the caches of former teams. A failure is harmless.
     const teams = await readdir(join(this.#init.dataDir, DIR)).catch(() => []);
     for (const team of teams)
       if (team !== this.#init.team)

@@ -1,35 +1,34 @@
 /**
- * Sees to it that the parts of an upload have as many copies as their writes ask for, before its record says that
- * the file is there. Parts that this member has written to a quorum have them. Of others, left by an earlier attempt
- * or written where this device alone was enough, the devices are asked.
+ * Ensures that an upload's parts have enough copies before its manifest is written. Parts that this member wrote to a
+ * quorum are known to. For parts from an earlier attempt or an offline write, the owners are queried.
  */
 import type { Manifest } from '../formats/manifest.ts';
 import { partKey, type Parts } from './parts.ts';
 
-/** A part with fewer copies than its write asks for. */
+/** A part with fewer copies than its write requires. */
 export interface ScarcePart {
   readonly index: number;
   readonly needed: number;
-  /** Devices that have it, of those that answer. */
+  /** The responding devices that have the part. */
   readonly holders: readonly string[];
 }
 
 const AT_ONCE = 8;
-/** Of these the parts are remembered, at most 4,096 each; those of others are asked about. */
+/** The number of uploads whose parts are tracked, up to 4,096 each. For other uploads, the owners are queried. */
 const UPLOADS_MAX = 32;
-/** Whoever puts the record waits for it, a window for 90 s at most. Another attempt goes on. */
+/** The manifest's writer waits for this, and a window times out after 90 s. A retry continues the copying. */
 const COPYING_MS = 30_000;
 
 export class PartCopies {
   readonly #parts: Parts;
-  /** Keys of parts with enough copies, by the id of their file. */
+  /** The keys of sufficiently replicated parts, by file id. */
   readonly #enough = new Map<string, Set<string>>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** This part was written to a quorum. */
+  /** Records that a part was written to a quorum. */
   note(id: string, { index, hash }: { readonly index: number; readonly hash: Buffer }): void {
     const keys = this.#enough.get(id) ?? new Set();
     keys.add(partKey(id, index, hash));
@@ -40,9 +39,10 @@ export class PartCopies {
   }
 
   /**
-   * @param w Of the record's write. Unless it is `any`, parts with too few copies are written again; with `all` or a number, each part
-   * needs so many, as far as parts have owners.
-   * @returns one that still has too few, if any. @throws ApiError `QUORUM_UNREACHABLE` where writing it again fails.
+   * Rewrites the parts that have too few copies, unless `w` is `any`.
+   * @param w The manifest's write quorum. `all` or a number also applies to each part, up to its number of owners.
+   * @returns a part that still has too few copies, if any.
+   * @throws ApiError `QUORUM_UNREACHABLE` if rewriting fails.
    */
   async complete(manifest: Manifest, w: unknown): Promise<ScarcePart | undefined> {
     const { id, hashes } = manifest;

@@ -1,11 +1,11 @@
 /**
- * Parts of files in the team's store, and for which keys they are kept:
+ * Stores file parts in the team's store, with notes on which keys use them:
  *
- *     part/ID/00042/SHA-256   bytes: others at the same place, of a file that has changed, are beside them
- *     file/ID/hash of a key   {"bucket", "key", "state"}: written before the first part
- *     file/ID/going           its parts are being deleted
+ *     part/ID/00042/SHA-256   the bytes; a changed file may have several parts at one index
+ *     file/ID/hash of a key   {"bucket", "key", "state"}, written before the first part
+ *     file/ID/going           present while the parts are being deleted
  *
- * In this bucket the latest write counts, so a part is written again or deleted without a look at it.
+ * The bucket is last-write-wins, so parts are written and deleted without being read first.
  */
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -23,7 +23,7 @@ import { t } from '../shared/messages/errors.ts';
 
 export type PartsEngine = Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf'>;
 
-/** A part that is there. */
+/** A stored part. */
 export interface KnownPart {
   readonly index: number;
   readonly size: number;
@@ -37,42 +37,45 @@ export interface NewPart {
 }
 
 export interface Writing {
-  /** `any`: this device alone is enough, if there is no other. A number: so many have to have it; else a majority of its owners. */
+  /** The required copies: a number, or `any` to accept a local-only write. Defaults to a majority of the owners. */
   readonly w?: 'any' | number;
-  /** Other parts of the file are written: devices that are away for a moment are waited for. */
+  /** True once other parts of the file have been written. The write then retries while devices are briefly offline. */
   readonly isAwaited: boolean;
 }
 
-/** `coming`: an upload may still go on. `kept`: the key has had it. `unused`: no version of the key had it when somebody looked. */
+/**
+ * `coming`: an upload may still continue. `kept`: the file was written under the key. `unused`: the collector found no
+ * version that refers to it.
+ */
 export type OwnerState = 'coming' | 'kept' | 'unused';
 
-/** A key whose versions may be this file. */
+/** A key whose versions may refer to the file. */
 export interface Owner extends KeyName {
   readonly state: OwnerState;
-  /** Of `unused`: members that were away at each look since. They may have taken the file into use again. */
+  /** For `unused`: the members that were offline at every sweep since, and may have reused the file. */
   readonly unheard?: readonly string[] | undefined;
-  /** Wall ms of the writer. */
+  /** Unix time in ms, by the writer's clock. */
   readonly writtenAt: number;
 }
 
-/** Parts of all files of the team that are written at once: people's requests need the rest of the engine. */
+/** Concurrent part writes across all files, which leaves engine capacity for interactive requests. */
 const WRITES_AT_ONCE = 8;
 const READS_AT_ONCE = 8;
 /** A part takes seconds on a slow network. */
 const PART_TIMEOUT_MS = 60_000;
-/** Then others stand in for owners that are silent. */
+/** After this timeout, fallbacks replace unresponsive owners. */
 const OWNERS_TIMEOUT_MS = 20_000;
 const PAGE = 1_000;
 const INDEX_DIGITS = 5;
 const PART_KEY = /^part\/[\w-]{22}\/(\d{5})\/([\w-]{43})$/;
 const PART_TYPE = 'application/vnd.ringleaf.part';
 const OWNER_TYPE = 'application/json';
-/** Before the first part is deleted, somebody has looked once more who has the file. If that took longer, it may be out of date. */
+/** Deletion is abandoned if the final check for users of the file takes longer, since its result may be stale. */
 const LOOK_MS_MAX = 5_000;
-/** For so long a file that is being deleted may still have all of its parts. */
+/** How long a file that is being deleted may still have all of its parts. */
 const GOING_MS = 2 * LOOK_MS_MAX;
 const GOING_AGAIN_MS = 200;
-/** A member that restarts, or a Wi-Fi that changes, is back within that time. */
+/** These waits outlast a member's restart or a change of Wi-Fi network. */
 const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 
 const OWNER = v.object({
@@ -89,7 +92,7 @@ export class Parts {
   readonly #writes = new Turns(WRITES_AT_ONCE);
   readonly #reads = new Turns(READS_AT_ONCE);
 
-  /** @param kept For a device that opens files: what it has opened, and its own id. */
+  /** @param kept The local cache of opened files, and this member's id. */
   constructor(engine: PartsEngine, kept?: { readonly opened: OpenedParts; readonly self: string }) {
     this.#engine = engine;
     this.#kept = kept;
@@ -104,8 +107,9 @@ export class Parts {
   }
 
   /**
-   * @param isAwaited Its reader has had other parts already: a device that is away for a moment is waited for.
-   * @throws ApiError `QUORUM_UNREACHABLE`, saying which devices may have it.
+   * @param isAwaited True once the reader has received other parts. The read then retries while devices are briefly
+   * offline.
+   * @throws ApiError `QUORUM_UNREACHABLE`, naming the devices that may have the part.
    */
   async read({ id, hashes }: Manifest, index: number, isAwaited: boolean): Promise<Buffer> {
     const hash = hashes[index];
@@ -122,7 +126,7 @@ export class Parts {
     } as const;
     const ask = (isHere: boolean): Promise<Outcome> =>
       this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
-    // A part never changes: where this device has it, its hash says enough, and nobody else is asked.
+    // Parts are immutable, so a local copy with the right hash needs no quorum.
     const first = await ask(true);
     const isOther = first.kind === 'read' && !first.siblings.some(({ value }) => value !== undefined && isGood(value));
     const outcome = isOther ? await ask(false) : first;
@@ -136,14 +140,13 @@ export class Parts {
         await this.#kept.opened.keep(id, index, good);
       return Buffer.from(good.buffer, good.byteOffset, good.byteLength);
     }
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partOnNoDevice', position), {
-      needed: 1,
-      acks: 0,
-      durable: 0,
-    });
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partOnNoDevice', position), { needed: 1, acks: 0, durable: 0 });
   }
 
-  /** The parts of a file that are there, in order; several at one place if it has changed. `isWhole`: nobody who may have more was away. */
+  /**
+   * Lists a file's stored parts in order; a changed file may have several at one index. `isWhole` is false if offline
+   * devices may have more.
+   */
   async known(id: string): Promise<{ readonly parts: readonly KnownPart[]; readonly isWhole: boolean }> {
     const parts: KnownPart[] = [];
     let isWhole = true;
@@ -154,16 +157,19 @@ export class Parts {
     return { parts, isWhole };
   }
 
-  /** @throws ApiError `NOT_FOUND` where parts of a file are gone. What a device that is away may have is not. */
+  /** @throws ApiError `NOT_FOUND` if a part is definitely missing, and not merely on an offline device. */
   async mustBeThere({ id, hashes }: Manifest): Promise<void> {
     const { parts, isWhole } = await this.known(id);
     const there = new Set(parts.map(({ index, hash }) => partKey(id, index, hash)));
     const lacking = hashes.findIndex((hash, index) => !there.has(partKey(id, index, hash)));
     if (isWhole && lacking >= 0)
-      throw new ApiError('NOT_FOUND', t.phrase('partGone', { part: String(lacking + 1), parts: String(hashes.length) }));
+      throw new ApiError(
+        'NOT_FOUND',
+        t.phrase('partGone', { part: String(lacking + 1), parts: String(hashes.length) }),
+      );
   }
 
-  /** Devices that have a part, of those that answer, how many of them a write of it asks for, and how many are to keep it. */
+  /** Returns the responding holders of a part, its write quorum and its number of owners. */
   async copiesOf(
     id: string,
     { index, hash }: Pick<KnownPart, 'index' | 'hash'>,
@@ -178,18 +184,18 @@ export class Parts {
     };
   }
 
-  /** Says what a key has to do with this file. */
+  /** Records how a key uses a file. */
   async claim(id: string, { bucket, key }: KeyName, state: OwnerState, unheard?: readonly string[]): Promise<void> {
     await this.note(ownerKey(id, { bucket, key }), { bucket, key, state, unheard });
   }
 
-  /** @param facts `undefined`: there is nothing to say any more. */
+  /** Writes a JSON note. @param facts `undefined` deletes the note. */
   async note(key: string, facts: object | undefined): Promise<void> {
     await this.#setUp();
     await this.#put({ key, value: facts && Buffer.from(JSON.stringify(facts)), contentType: OWNER_TYPE, w: 'any' }, []);
   }
 
-  /** As far as the devices know that are there. */
+  /** Reads a note from the reachable devices. */
   async noted(key: string): Promise<unknown> {
     const outcome = await this.#readNote(key);
     const value = outcome.kind === 'read' ? outcome.siblings[0]?.value : undefined;
@@ -197,8 +203,8 @@ export class Parts {
   }
 
   /**
-   * A part out of a backup, also where it was deleted meanwhile: its bytes never change.
-   * @param alone While others are away, this device is enough. It is told before it gets such a part.
+   * Restores a part from a backup, even if it was deleted. This is safe because parts are immutable.
+   * @param alone Enables the offline fallback, and is called before a local-only write.
    */
   async restore(key: string, value: Uint8Array, contentType: string, alone?: () => Promise<void>): Promise<void> {
     await this.#setUp();
@@ -216,7 +222,7 @@ export class Parts {
     }
   }
 
-  /** `undefined`: not among them, as far as the devices know that are there. */
+  /** Returns `undefined` if the reachable devices have no such claim. */
   async claimOf(id: string, name: KeyName): Promise<Owner | undefined> {
     return this.#claimUnder(ownerKey(id, name));
   }
@@ -231,7 +237,7 @@ export class Parts {
     return outcome.kind === 'unreachable' ? executePatiently(this.#engine, { ...command, r: 'one' }) : outcome;
   }
 
-  /** The file that an upload brings, or has brought, under a key, if its parts are kept for that. @param start Of its id. */
+  /** Finds the id of the file that an upload has claimed for a key. @param start The id's prefix. */
   async inUse(name: KeyName, start: string): Promise<string | undefined> {
     for await (const { entries } of this.#pages(`file/${start}`)) {
       for (const { key } of entries) {
@@ -244,14 +250,14 @@ export class Parts {
     return undefined;
   }
 
-  /** Whether enough devices are there to know that nobody has noted anything of a file: then nobody deletes its parts. */
+  /** True if the file definitely has no notes, so that no collector will delete its parts. */
   async isUnknown(id: string): Promise<boolean> {
     for await (const { entries, isWhole } of this.#pages(`file/${id}/`))
       if (entries.length > 0 || !isWhole) return false;
     return true;
   }
 
-  /** A file that is in use. @param start Of its id, or all of it. */
+  /** Finds the id of a file that is in use. @param start The id or its prefix. */
   async anyInUse(start: string): Promise<string | undefined> {
     for await (const { entries } of this.#pages(`file/${start}`)) {
       for (const { key } of entries) {
@@ -262,7 +268,7 @@ export class Parts {
     return undefined;
   }
 
-  /** The file that a key has now. @param starts Of its id: the first that fits counts. */
+  /** Finds the id of a key's current file. @param starts Id prefixes, in order of preference. */
   async idUnder({ bucket, key }: KeyName, starts: readonly string[]): Promise<string | undefined> {
     const outcome = await executePatiently(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
     if (outcome.kind !== 'read') return undefined;
@@ -272,7 +278,7 @@ export class Parts {
     return starts.flatMap((start) => ids.filter((id) => id.startsWith(start)))[0];
   }
 
-  /** Those that are known to the devices that are there. @throws ApiError when one of them cannot be read now. */
+  /** Lists the claims known to the reachable devices. @throws ApiError if one cannot be read. */
   async owners(id: string): Promise<readonly Owner[]> {
     const owners: Owner[] = [];
     for await (const { entries } of this.#pages(`file/${id}/`)) {
@@ -281,7 +287,7 @@ export class Parts {
     return owners;
   }
 
-  /** Ids of all files that are known here, each once. */
+  /** Yields the id of every known file once. */
   async *files(): AsyncGenerator<string, void> {
     let last = '';
     for await (const { entries } of this.#pages('file/')) {
@@ -294,9 +300,9 @@ export class Parts {
   }
 
   /**
-   * Whoever takes a file into use notes that first and looks for the note of a deletion then, and a deletion does the
-   * reverse: so one of the two sees the other. What it is kept for goes last, and only where it is still unused: by that a
-   * deletion that broke off is found again.
+   * Deletes a file's parts. A user of the file writes its claim and then checks for the deletion note; deletion does
+   * the reverse, so at least one sees the other. Claims are deleted last, and only if still unused, so that an
+   * interrupted deletion is found again.
    */
   async drop(id: string): Promise<void> {
     const beganMs = performance.now();
@@ -309,7 +315,7 @@ export class Parts {
       for (const { key } of page.entries) await this.#delete(key);
     }
     if (!isWhole) return;
-    // First: a file that is kept for nothing any more is never looked at again, and this note would stay.
+    // Delete this note before the claims. A file without claims is never swept again, so the note would remain.
     await this.#delete(goingKey(id));
     for await (const { entries } of this.#pages(`file/${id}/`)) {
       for (const { key } of entries)
@@ -317,7 +323,9 @@ export class Parts {
     }
   }
 
-  /** After a file was taken into use: a deletion that has not seen that has begun by then. */
+  /**
+   * Call this after claiming a file. It waits until any deletion that missed the claim has removed a part or given up.
+   */
   async notGoing(id: string): Promise<void> {
     const untilMs = performance.now() + GOING_MS;
     while ((await this.noted(goingKey(id))) !== undefined && performance.now() < untilMs)
@@ -341,7 +349,7 @@ export class Parts {
     return ownersIn(expect(await executePatiently(this.#engine, { kind: 'get', bucket: PARTS_BUCKET, key }), 'read'));
   }
 
-  /** By its owners alone, if enough of them are there: others would only have to hand it on. */
+  /** Tries a strict quorum first, because fallbacks would only have to hand the part off again. */
   async #put(
     what: {
       readonly key: string;
@@ -363,7 +371,7 @@ export class Parts {
     );
   }
 
-  /** A turn is for one attempt: while devices are waited for, others have theirs. */
+  /** Each attempt takes its own slot, so that waiting for offline devices does not block other parts. */
   async #again(turns: Turns, command: Command, waitsMs: readonly number[]): Promise<Outcome> {
     const attempt = (): Promise<Outcome> => turns.take(() => executePatiently(this.#engine, command));
     let outcome = await attempt();

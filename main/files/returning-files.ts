@@ -1,12 +1,12 @@
 /**
- * Ids under which the files of a backup come back. The other devices may count one as unused, and delete its parts
- * without having heard of the import. So a file keeps its id only if a note says that it is in use, or if enough
- * devices are there to know that nobody has noted anything. Otherwise it gets another id, which no deletion reaches:
+ * Chooses the ids of files that are imported from a backup. Another device may consider a file unused and delete its
+ * parts without knowing of the import. A file therefore keeps its id only if it is claimed as in use, or definitely has
+ * no notes. Otherwise it gets a new id that no pending deletion affects:
  *
- *     part/OLD/00042/SHA-256   ──►   part/NEW/00042/SHA-256        record of OLD   ──►   record of NEW
+ *     part/OLD/00042/SHA-256   ──►   part/NEW/00042/SHA-256        manifest of OLD   ──►   manifest of NEW
  *
- * The new id is found again by its beginning, and a key that has the file keeps it under the id that it has there. So
- * the same backup brings the same file twice and not two files, also once nothing of the old id is left.
+ * The new id's prefix is derived from the old id, and a key that already has the file keeps its id. Importing a backup
+ * twice thus yields one file, even after the old id is gone.
  */
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
@@ -26,20 +26,23 @@ export class ReturningFiles {
   readonly #parts: Parts;
   readonly #dryRun: boolean;
   readonly #alone: Pick<ScarceFiles, 'note'> | undefined;
-  /** By the id in the backup. */
+  /** The chosen ids, by the id in the backup. */
   readonly #ids = new Map<string, Promise<string>>();
 
-  /** @param dryRun Finds the ids, and stores nothing. @param alone While others are away, this device is enough, and notes those files there. */
+  /**
+   * @param dryRun Chooses ids without storing anything.
+   * @param alone Enables the offline fallback, and records the files written with it.
+   */
   constructor(parts: Parts, dryRun: boolean, alone?: Pick<ScarceFiles, 'note'>) {
     this.#parts = parts;
     this.#dryRun = dryRun;
     this.#alone = alone;
   }
 
-  /** Stores a part out of a backup. It counts with its file. */
+  /** Stores a part from a backup. Parts are not counted separately in the report. */
   async restorePart(key: string, value: Uint8Array, contentType: string): Promise<void> {
     const [family = '', old = '', ...place] = key.split('/');
-    // An export of the first release has all that is kept beside the parts.
+    // Exports from the first release also contain the other notes of the parts bucket.
     if (!FAMILIES.includes(family)) return;
     const id = await this.#idOf(old, key);
     if (!this.#dryRun)
@@ -51,7 +54,7 @@ export class ReturningFiles {
       );
   }
 
-  /** A value out of a backup, as it is to be written. */
+  /** Rewrites a manifest from a backup to its chosen id. Other values pass through. */
   async renamed<V extends Value>(name: KeyName, version: V): Promise<V> {
     const manifest = version.value && decodeManifest(version.value, version.contentType);
     if (manifest === undefined) return version;
@@ -71,7 +74,7 @@ export class ReturningFiles {
     if (known !== undefined) return known;
     const chosen = this.#choose(old, part);
     this.#ids.set(old, chosen);
-    // Devices that did not answer are asked again.
+    // Do not cache a failure.
     chosen.catch(() => this.#ids.delete(old));
     return chosen;
   }
@@ -80,13 +83,13 @@ export class ReturningFiles {
     const start = startOfReturned(old);
     const inUse = (await this.#parts.anyInUse(old)) ?? (await this.#parts.anyInUse(start));
     const id = inUse ?? ((await this.#parts.isUnknown(old)) ? old : newId(start));
-    // Its record may not come: then nothing else would ever free it.
+    // Claim the parts now. If the manifest never arrives, the collector would otherwise not find them.
     if (!this.#dryRun) await this.#parts.claim(id, { bucket: PARTS_BUCKET, key: part }, 'coming');
     return id;
   }
 }
 
-/** Of the ids that a file of a backup gets in place of its own. */
+/** The prefix of the replacement ids for a backup's file. */
 function startOfReturned(old: string): string {
   return startOfIds('backup', old);
 }

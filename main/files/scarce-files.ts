@@ -1,7 +1,7 @@
 /**
- * Files of which this device has written parts for itself alone, because the others were off. A row of the store
- * names each until its parts have their copies: after a restart nothing else tells of them, since a part that this
- * device keeps anyway has no hint.
+ * Tracks files with parts that were written only locally while other devices were offline. Each file has a store row
+ * until its parts are replicated. Nothing else would reveal them after a restart, because a part that this device owns
+ * has no hint.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Store } from '../../p2p/index.ts';
@@ -20,9 +20,9 @@ export interface ScarceInit {
 export class ScarceFiles {
   readonly #init: ScarceInit;
   readonly #noted: Map<string, Promise<void>>;
-  /** Those that parts were written for since the last look: the next ones may be on their way. */
+  /** Files that received parts since the last check, and may receive more. */
   readonly #growing = new Set<string>();
-  /** Those from before the start. */
+  /** Files recorded before startup. */
   readonly #inherited: Set<string>;
   readonly #stopped = new AbortController();
 
@@ -41,12 +41,12 @@ export class ScarceFiles {
     );
   }
 
-  /** Files from before the start of which a part may be on this device alone. Later ones are counted as writes. */
+  /** The number of files from before startup that may have local-only parts. Later files are counted as writes. */
   get inherited(): number {
     return this.#inherited.size;
   }
 
-  /** Before each such part is written. A disk that refuses says so when it gets the part. */
+  /** Call this before each local-only part write. Disk errors are ignored here, because that write reports them. */
   async note(id: string): Promise<void> {
     this.#growing.add(id);
     const noting = this.#noted.get(id) ?? this.#set(id, new Uint8Array([1])).catch(() => void this.#noted.delete(id));
@@ -54,7 +54,7 @@ export class ScarceFiles {
     await noting;
   }
 
-  /** Takes off those whose parts have their copies now, and those that are gone. */
+  /** Stops tracking the files that are now replicated or deleted. */
   async look(): Promise<void> {
     const growing = new Set(this.#growing);
     this.#growing.clear();

@@ -1,4 +1,4 @@
-/** Lets so many at a time do their work; others wait in the order in which they came. */
+/** A semaphore that limits concurrent work, with a first-in, first-out queue. */
 
 export class Turns {
   #free: number;

@@ -1,4 +1,4 @@
-/** Bytes that one side hands in piece by piece and the other reads as a stream. */
+/** A buffer that one side pushes chunks into and the other reads as a stream. */
 
 export class ByteFeed implements AsyncIterable<Buffer> {
   readonly #roomBytes: number;
@@ -7,7 +7,7 @@ export class ByteFeed implements AsyncIterable<Buffer> {
   #end: 'open' | 'ended' | 'broken' = 'open';
   readonly #waiting = new Set<() => void>();
 
-  /** @param roomBytes How much waits at most before there is no room for more. */
+  /** @param roomBytes `hasRoom` is false once this many bytes are buffered. */
   constructor(roomBytes: number) {
     this.#roomBytes = roomBytes;
   }
@@ -27,14 +27,14 @@ export class ByteFeed implements AsyncIterable<Buffer> {
     this.#change();
   }
 
-  /** The reader fails at once, whatever still waits. */
+  /** Makes the reader fail immediately, discarding buffered chunks. */
   break(): void {
     this.#end = 'broken';
     this.#pieces = [];
     this.#change();
   }
 
-  /** Resolves at the next change: a piece that came or was read, or the end. */
+  /** Resolves when a chunk is pushed or consumed, or the feed ends. */
   changed(): Promise<void> {
     return new Promise((resolve) => this.#waiting.add(resolve));
   }
@@ -45,7 +45,7 @@ export class ByteFeed implements AsyncIterable<Buffer> {
       const piece = this.#pieces.shift();
       if (piece !== undefined) {
         yield piece;
-        // Read is what the reader comes back from.
+        // A chunk counts as consumed only when the reader asks for the next one.
         this.#bytes -= piece.length;
         this.#change();
       } else if (this.#end === 'ended') return;

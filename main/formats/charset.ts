@@ -1,15 +1,15 @@
 /**
- * Text out of bytes as people save them: the one place that knows encodings. In this order:
+ * Decodes text files. This is the only module that detects encodings, and it tries them in this order:
  *
- *     a mark at the start (UTF-8, UTF-16)        Notepad, PowerShell, spreadsheets
- *     UTF-8, where all bytes are                 nearly everything else
- *     the charset that the content type names    a guess where the bytes cannot be it
+ *     byte order mark (UTF-8, UTF-16)            Notepad, PowerShell, spreadsheets
+ *     valid UTF-8                                nearly everything else
+ *     the content type's charset                 if the bytes are valid in it
  *     UTF-16 without a mark                      every other byte of Latin text is 0
- *     UTF-8 with some wrong bytes                cut off or damaged: each is shown as U+FFFD
- *     the code page of this device's language    "ANSI" of Windows: Windows-1252 in Western Europe
+ *     mostly valid UTF-8                         truncated or damaged; bad bytes become U+FFFD
+ *     the code page of this device's language    Windows "ANSI": Windows-1252 in Western Europe
  *
- * The last three are guesses, and whoever shows such a text says so. Short notes tell their language
- * badly, and a team mostly writes one: so its device decides, and no statistics.
+ * The last three are flagged as guesses. Short notes are too small for statistical detection, and a team mostly writes
+ * one language, so the device's language chooses the code page.
  */
 import type { TextReading } from '../contract/index.ts';
 
@@ -19,7 +19,7 @@ const MARKS: readonly (readonly [charset: string, mark: readonly number[]])[] = 
   ['utf-16be', [0xfe, 0xff]],
 ];
 
-/** The code page that "ANSI" means where the system speaks the language; elsewhere it is Windows-1252. */
+/** The Windows "ANSI" code page of each language. Other languages use Windows-1252. */
 const CODE_PAGES: readonly (readonly [charset: string, languages: string])[] = [
   ['windows-1250', 'bs cs hr hu pl ro sk sl sq'],
   ['windows-1251', 'be bg kk ky mk mn ru sr tg tt uk'],
@@ -36,23 +36,26 @@ const CODE_PAGES: readonly (readonly [charset: string, languages: string])[] = [
 ];
 const WESTERN = 'windows-1252';
 
-/** Types that may be text; `octet-stream` is what programs say that do not know. */
+/** Content types that may be text. Programs send `octet-stream` when they do not know the type. */
 const MAYBE_TEXT =
   /^(?:$|text\/|application\/(?:octet-stream|json|xml|yaml|toml|javascript|sql|x-ndjson|x-sh|x-www-form-urlencoded)$|[^/]+\/[^/]+\+(?:json|xml|yaml)$)/;
-/** Line ends, tabs, page feeds, escapes and the end mark of DOS are text; other control characters are not. */
+/**
+ * Control characters that indicate binary data. Line breaks, tabs, form feeds, escapes and the DOS end mark are
+ * allowed.
+ */
 const CONTROL = /[\0-\x08\x0e-\x19\x1c-\x1f\x7f-\x9f]/;
-/** Types that say nothing. */
+/** Content types that carry no information. */
 const UNTOLD: readonly string[] = ['', 'application/octet-stream'];
 const TEXT_CONTROLS: readonly number[] = [0x09, 0x0a, 0x0b, 0x0c, 0x0d, 0x1a, 0x1b];
 const WORDS = /[\p{L}\p{N}\s]/gu;
-/** Bytes without any other sign are a text if this share of it is letters, digits and blanks. */
+/** Without other evidence, bytes count as text if this share is letters, digits and white space. */
 const WORDS_SHARE = 0.7;
-/** Of UTF-8 and UTF-16. */
+/** The longest character in UTF-8 or UTF-16. */
 const LETTER_BYTES_MAX = 4;
-/** Enough to tell a picture from a text. */
+/** Enough bytes to distinguish text from binary data. */
 const LOOKED_AT_BYTES = 4_096;
 
-/** `undefined`: this is no text. @param language BCP 47, of whoever is likely to have saved it. */
+/** Decodes bytes, or returns `undefined` if they are not text. @param language The author's likely BCP 47 language. */
 export function readText(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
   const marked = markedCharset(bytes);
   if (marked !== undefined) return decoded(bytes, marked, false);
@@ -74,7 +77,7 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyWords(guess.value)) ? guess : undefined;
 }
 
-/** Of a text that goes on behind these bytes: the last letter may be cut off. */
+/** Like `readText` for the start of a longer text, whose last character may be cut off. */
 export function readBeginning(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
   let guess: TextReading | undefined;
   for (let less = 0; less < LETTER_BYTES_MAX; less += 1) {
@@ -85,12 +88,12 @@ export function readBeginning(bytes: Uint8Array, contentType = '', language?: st
   return guess;
 }
 
-/** By its first bytes; `undefined` where there is no mark. */
+/** Returns the charset given by a byte order mark, if there is one. */
 export function markedCharset(bytes: Uint8Array): string | undefined {
   return MARKS.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte))?.[0];
 }
 
-/** UTF-16 of mostly Latin letters, which has no mark and is not to be taken for UTF-8 with zeros in it. */
+/** Detects mostly Latin UTF-16 without a byte order mark, which would otherwise pass as UTF-8 with zero bytes. */
 export function looksWide(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const zeros = [0, 0];
   const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
@@ -101,7 +104,7 @@ export function looksWide(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefine
   return high > looked / 4 && low === 0 ? 'utf-16be' : undefined;
 }
 
-/** The charset that a content type names, if there is such a one. */
+/** Returns the content type's charset, if it names a supported one. */
 export function charsetOf(contentType: string): string | undefined {
   const named = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(contentType)?.[1];
   try {
@@ -127,12 +130,12 @@ function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextRead
   }
 }
 
-/** In no code page is such a byte a part of a letter: most pictures end here, before anything is decoded. */
+/** No code page uses these bytes within a character, so this rejects most binary data before decoding. */
 function isControl(byte: number): boolean {
   return byte < 0x20 && !TEXT_CONTROLS.includes(byte);
 }
 
-/** Letters of a code page hardly ever look like UTF-8, so more right than wrong ones mean that it is. */
+/** Legacy text rarely forms valid UTF-8 sequences, so a majority of valid ones indicates damaged UTF-8. */
 function mostlyUtf8(bytes: Uint8Array): string | undefined {
   const text = new TextDecoder().decode(bytes);
   const wrong = text.match(/\uFFFD/g)?.length ?? 0;

@@ -1,4 +1,4 @@
-/** Where a page over several buckets ended, as text that a caller only hands back. */
+/** Encodes a position in a listing of several buckets as an opaque cursor. */
 import { ApiError } from '../contract/api-error.ts';
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../../p2p/bounds.ts';
 import { toBucket, toKey } from './names.ts';
@@ -8,7 +8,7 @@ export interface RowName {
   readonly key: string;
 }
 
-/** No control character stands in a name. */
+/** Names cannot contain control characters. */
 const BETWEEN = '\0';
 const CHARS_MAX = Math.ceil((BUCKET_BYTES_MAX + KEY_BYTES_MAX + 1) / 3) * 4;
 
@@ -16,7 +16,7 @@ export function toCursor({ bucket, key }: RowName): string {
   return Buffer.from(bucket + BETWEEN + key).toString('base64url');
 }
 
-/** @throws ApiError `BAD_REQUEST` for anything that `toCursor` does not give. */
+/** @throws ApiError `BAD_REQUEST` unless `toCursor` could have produced the text. */
 export function fromCursor(text: string): RowName {
   if (text.length > CHARS_MAX) throw notOurs();
   const [bucket, key, ...more] = Buffer.from(text, 'base64url').toString('utf8').split(BETWEEN);

@@ -1,4 +1,4 @@
-/** An address as a person types or pastes it: `HOST:PORT`, or a multiaddr over TCP. Hostile. */
+/** Parses an untrusted address that a user typed or pasted: `HOST:PORT`, or a TCP multiaddr. */
 import { isIP } from 'node:net';
 import { ADDRESS_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -6,19 +6,16 @@ import { t } from '../shared/messages/errors.ts';
 
 const MULTIADDR = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(?:\/p2p\/([1-9A-HJ-NP-Za-km-z]{40,64}))?\/?$/;
 const HOST_PORT = /^(?:\[([0-9A-Fa-f:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/;
-/** RFC 1123, with the dots of a whole name. */
+/** An RFC 1123 host name, optionally fully qualified. */
 const NAME =
   /^(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*\.?$/;
 
-/** The one way in which it is dialled and kept. @throws ApiError `BAD_REQUEST`. */
+/** Returns the canonical multiaddr. @throws ApiError `BAD_REQUEST`. */
 export function toDialAddress(typed: string): string {
   const text = typed.trim();
   const address = text.length > ADDRESS_BYTES_MAX ? undefined : (fromMultiaddr(text) ?? fromHostPort(text));
   if (address !== undefined) return address;
-  throw new ApiError(
-    'BAD_REQUEST',
-    t.phrase('invalidAddress'),
-  );
+  throw new ApiError('BAD_REQUEST', t.phrase('invalidAddress'));
 }
 
 function fromMultiaddr(text: string): string | undefined {
@@ -41,12 +38,12 @@ function isPort(text: string): boolean {
   return Number(text) >= 1 && Number(text) <= 65_535;
 }
 
-/** A name; what looks like a number address and is none is a typing mistake. */
+/** Only digits and dots indicate a mistyped IP address, not a host name. */
 function isHostName(host: string): boolean {
   return NAME.test(host) && !/^[\d.]+$/.test(host);
 }
 
-/** A number address of one device: not unspecified, multicast or broadcast. */
+/** Accepts only unicast addresses: not unspecified, multicast or broadcast. */
 function isSomewhere(ip: string, family: 4 | 6): boolean {
   if (isIP(ip) !== family) return false;
   const first = Number(ip.split('.', 1)[0]);

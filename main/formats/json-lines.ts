@@ -1,19 +1,19 @@
 /**
- * Lines of JSON out of a file that may be anything: bounded in bytes while it is read, and in
- * structure before it is parsed, because a megabyte of brackets parses into a gigabyte of arrays.
+ * Reads JSON Lines from untrusted input. Each line's size is limited while reading, and its structure before parsing,
+ * because a megabyte of brackets parses into a gigabyte of arrays.
  */
 import { ApiError } from '../contract/api-error.ts';
 
 export interface FileLine {
-  /** From 1, empty lines counted. */
+  /** Starts at 1, and counts empty lines. */
   readonly number: number;
-  /** `undefined` = longer than the bound. */
+  /** `undefined` if the line exceeds the size limit. */
   readonly bytes: Buffer | undefined;
 }
 
 export interface Structure {
   readonly depthMax: number;
-  /** Opening brackets and commas, strings left out. */
+  /** The limit on opening brackets and commas outside strings. */
   readonly tokensMax: number;
 }
 
@@ -27,7 +27,7 @@ const OPENING: readonly number[] = [0x5b, 0x7b];
 const CLOSING: readonly number[] = [0x5d, 0x7d];
 const SPACE: readonly number[] = [0x20, 0x09, 0x0d];
 
-/** Lines without their line feeds, empty ones left out. @throws ApiError when the body breaks off. */
+/** Yields non-empty lines without their line feeds. @throws ApiError if the body is aborted. */
 export async function* splitLines(body: AsyncIterable<Buffer>, bytesMax: number): AsyncGenerator<FileLine, void> {
   let pieces: Buffer[] = [];
   let size = 0;
@@ -81,7 +81,10 @@ function textOf(bytes: Buffer): string {
   }
 }
 
-/** A member of the object that `line` is, spelled as it is there: blanks, order, digits beyond those of a double. The last of its name. */
+/**
+ * Returns the source text of an object's member, preserving spacing, order and number precision. For a duplicate name,
+ * returns the last.
+ */
 export function memberSource(line: Uint8Array, wanted: string): string {
   const bytes = Buffer.from(line.buffer, line.byteOffset, line.byteLength);
   let found = '';
@@ -98,7 +101,7 @@ export function memberSource(line: Uint8Array, wanted: string): string {
   return found;
 }
 
-/** Where the comma or the bracket after it stands. */
+/** Finds the comma or bracket that ends the value. */
 function endOfValue(bytes: Buffer, start: number): number {
   let depth = 0;
   for (let at = start; at < bytes.length; at += 1) {
@@ -128,7 +131,7 @@ function checkStructure(bytes: Buffer, { depthMax, tokensMax }: Structure): void
   }
 }
 
-/** Where the string that begins at `start` ends; the end of the bytes when it does not. */
+/** Finds the closing quote of the string at `start`, or the end of the bytes. */
 function endOfString(bytes: Buffer, start: number): number {
   for (let end = bytes.indexOf(QUOTE, start + 1); end >= 0; end = bytes.indexOf(QUOTE, end + 1)) {
     let before = end - 1;

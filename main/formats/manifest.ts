@@ -1,23 +1,22 @@
 /**
- * The record of a file: which parts it has, with their hashes. It is the value of the file's key, so a
- * file has versions, siblings and a history as any value, and it is there once this record is.
+ * A file's manifest lists its parts with their hashes. It is the value of the file's key, so a file has versions,
+ * siblings and a history like any value, and exists once its manifest does.
  *
- *     mark 8 │ id 16 │ size 6 │ bytes of a part 4 │ length of the type 2 │ type │ SHA-256 of each part
+ *     mark 8 │ id 16 │ size 6 │ part size 4 │ type length 2 │ type │ SHA-256 of each part
  *
- * Its content type tells size and type of the file, so that a list needs no look at the record. The mark
- * is no UTF-8: no release takes it for a text, edits it or merges it.
+ * The manifest's content type encodes the file's size and type, so listings need not read it. The mark is invalid
+ * UTF-8, so no release treats a manifest as text, edits it or merges it.
  */
 import { CONTENT_TYPE_BYTES_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { Sibling } from '../contract/index.ts';
 
-/** The largest file. */
 export const FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024;
-/** Half of what a value may have: a member that encrypts, hashes and stores one holds up others for a few ms. */
+/** Half the value limit. Encrypting, hashing and storing one part blocks a member for a few milliseconds. */
 export const PART_BYTES = 512 * 1024;
 export const HASH_BYTES = 32;
 
 export interface FileFacts {
-  /** 22 characters: base64url of 16 bytes. Names its parts. */
+  /** 16 bytes in base64url. It is part of the keys of the file's parts. */
   readonly id: string;
   readonly size: number;
   /** Content type of the file itself. */
@@ -52,12 +51,12 @@ export function encodeManifest({ id, size, partBytes, contentType, hashes }: Man
   return Buffer.concat([fixed, Buffer.from(contentType, 'latin1'), ...hashes]);
 }
 
-/** May a value of this type be the record of a file? */
+/** Whether a value of this type may be a manifest. */
 export function isFileType(storedType: string): boolean {
   return storedType.startsWith(FILE_TYPE);
 }
 
-/** `undefined`: an ordinary value, whatever its type says. */
+/** Returns `undefined` unless both the type and the bytes are those of a valid manifest. */
 export function decodeManifest(value: Uint8Array, storedType: string): Manifest | undefined {
   if (!isFileType(storedType)) return undefined;
   const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
@@ -77,14 +76,17 @@ export function decodeManifest(value: Uint8Array, storedType: string): Manifest 
   return { id, size, contentType, partBytes, hashes };
 }
 
-/** The content type under which the record of a file is stored. A type that is too long for it goes without its parameters, or is left to the record. */
+/**
+ * Builds a manifest's content type. If the file's type is too long, its parameters are dropped, or it is left to the
+ * manifest.
+ */
 export function storedTypeOf({ id, size, contentType }: FileFacts): string {
   const types = [contentType, contentType.split(';')[0]?.trim() ?? '', UNKNOWN_TYPE];
   const stored = types.map((type) => `${FILE_TYPE};id=${id};size=${size};type=${encodeURIComponent(type)}`);
   return stored.find((type) => type.length <= CONTENT_TYPE_BYTES_MAX) ?? FILE_TYPE;
 }
 
-/** Facts about a file for lists; `undefined` for any other value. */
+/** Reads a file's id, size and type from its manifest's content type; `undefined` for other values. */
 export function fileFactsOf(storedType: string): FileFacts | undefined {
   const [, id, size, type] = STORED_TYPE.exec(storedType) ?? [];
   if (id === undefined || size === undefined || type === undefined) return undefined;
@@ -100,7 +102,7 @@ function typeIn(encoded: string): string {
   }
 }
 
-/** The file that a version is; `undefined` for any other value. */
+/** Decodes a version's manifest; `undefined` if the version is not a file. */
 export function manifestOf({ value, encoding, contentType }: Sibling): Manifest | undefined {
   return value === null || encoding !== 'base64' || !isFileType(contentType)
     ? undefined

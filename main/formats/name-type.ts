@@ -1,4 +1,4 @@
-/** The content type that the ending of a key's or a file's name stands for. */
+/** Infers a content type from the extension of a key or file name. */
 import { isUtf8 } from 'node:buffer';
 import { looksWide } from './charset.ts';
 
@@ -44,8 +44,8 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * `undefined`: the name says nothing. A text that is UTF-8 says so: some programs read others as Latin-1.
- * @param value All of it; `undefined`: not all was seen, so nothing is said of its charset.
+ * Returns `undefined` for an unknown extension. UTF-8 text gets a charset, because some programs default to Latin-1.
+ * @param value The whole value, or `undefined` if it was not read, in which case no charset is added.
  */
 export function typeOfName(name: string, value: Uint8Array | undefined): string | undefined {
   const ending = /\.([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase() ?? '';

@@ -1,18 +1,15 @@
-/**
- * Names as people and programs type them: brought to NFC, then held to the rules. Two spellings of
- * one name that look alike ("é" composed or not) must not be two keys.
- */
+/** Normalizes names to NFC and validates them, so that a composed and a decomposed "é" are the same key. */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../p2p/bounds.ts';
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/errors.ts';
 
-/** Most names: in one spelling, a byte a character, and none of them a control character. */
+/** A fast path: printable ASCII needs no normalization or further checks. */
 const PLAIN = /^[\x20-\x7e]+$/;
 const CONTROL = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
 
-/** @throws ApiError `BAD_REQUEST`, also for the bucket that clients do not see. */
+/** @throws ApiError `BAD_REQUEST`, also for the internal bucket of file parts. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);
   if (bucket === PARTS_BUCKET)
@@ -23,7 +20,7 @@ export function toBucket(text: string): string {
   return bucket;
 }
 
-/** A bucket of a backup, which has parts of files, too. @throws ApiError `BAD_REQUEST`. */
+/** Like `toBucket`, but allows the bucket of file parts, as backups need. @throws ApiError `BAD_REQUEST`. */
 export function toStoredBucket(text: string): string {
   return toName(text, 'bucket', 1, BUCKET_BYTES_MAX);
 }
@@ -38,23 +35,23 @@ export function toPrefix(text: string): string {
   return toName(text, 'prefix', 0, KEY_BYTES_MAX);
 }
 
-/** A name that stands beside what people see: in one spelling, without the spaces around it. */
+/** Trims a display name and normalizes it to NFC. */
 export function spelled(text: string): string {
   return text.trim().normalize('NFC');
 }
 
-/** A name of people's things (a team, a device): visible text. */
+/** Validates the display name of a team or a device. */
 export function isTitle(text: string, bytesMax: number): boolean {
   const bytes = Buffer.byteLength(text);
   return bytes >= 1 && bytes <= bytesMax && isWellFormed(text) && !CONTROL.test(text);
 }
 
-/** The message where `isTitle` is false. */
+/** The error message for a name that fails `isTitle`. */
 export function titleError(bytesMax: number): string {
   return `1 to ${bytesMax} bytes of UTF-8 without control characters`;
 }
 
-/** The message where a person's name is not valid. */
+/** The error message for an invalid user name. */
 export const PERSON_ERROR = `1 to ${PERSON_BYTES_MAX} bytes of UTF-8 on one line, without characters that control or turn round`;
 
 function toName(text: string, kind: string, bytesMin: number, bytesMax: number): string {
@@ -72,7 +69,7 @@ function lengthError(kind: string, bytesMin: number, bytesMax: number): ApiError
   return new ApiError('BAD_REQUEST', t.phrase('nameLength', { kind, min: String(bytesMin), max: String(bytesMax) }));
 }
 
-/** No lone surrogate: the text survives UTF-8 and back. */
+/** True if the text has no lone surrogate, and so survives a round trip through UTF-8. */
 export function isWellFormed(text: string): boolean {
   return !LONE_SURROGATE.test(text);
 }

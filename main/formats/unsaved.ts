@@ -1,4 +1,4 @@
-/** Checks typed text as it comes from a window and from another member. */
+/** Validates and encodes unsaved text from windows and from other members. */
 import * as v from 'valibot';
 import { UNSAVED_BYTES_MAX, WINDOW_NAME_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { OpenWindow } from '../../p2p/index.ts';
@@ -37,12 +37,12 @@ export const unsaved = v.pipe(
   v.check((one) => Buffer.byteLength(encodeUnsaved(one)) <= UNSAVED_BYTES_MAX, `at most ${UNSAVED_BYTES_MAX} bytes`),
 );
 
-/** Empty: nothing. */
+/** Returns an empty string if there are no edits and no cursor. */
 export function encodeUnsaved(one: Unsaved): string {
   return one.over.length === 0 && one.cursor === null ? '' : JSON.stringify(one);
 }
 
-/** Another member may send anything: text that is not valid counts as nothing. */
+/** The text comes from another member and is untrusted. Invalid text counts as no edits. */
 export function toTypingWindow({
   key,
   member,

@@ -1,4 +1,4 @@
-/** Files of text as they are sent in: whatever encoding they are in, their readers get UTF-8 without a mark. */
+/** Transcodes uploaded text to UTF-8 without a byte order mark. */
 import { isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
 import { charsetOf, looksWide, markedCharset } from './charset.ts';
@@ -9,9 +9,9 @@ const MARK_BYTES = 3;
 const LETTER_BYTES_MAX = 4;
 
 /**
- * By its mark, as PowerShell and Notepad set it, by the look of UTF-16, or, where it is not UTF-8, by the charset of `contentType`. A code page
- * that nobody names is not guessed: what is imported is written, and a wrong letter would be too.
- * @throws ApiError `BAD_REQUEST` where it is not in the encoding that it claims.
+ * Detects the encoding from a byte order mark or the zero bytes of UTF-16. Other input that is not UTF-8 uses the
+ * charset of `contentType`. A code page is never guessed, because wrong letters would be stored.
+ * @throws ApiError `BAD_REQUEST` if the bytes are invalid in the detected encoding.
  */
 export async function* toUtf8(body: AsyncIterable<Buffer>, contentType = ''): AsyncGenerator<Buffer, void> {
   let recode: Recoder | undefined;
@@ -39,10 +39,13 @@ function recoderOf(head: Buffer, contentType: string): Recoder {
   return charset === undefined || charset === 'utf-8' ? passOn() : recoder(charset);
 }
 
-/** Passes bytes on while they are UTF-8, whatever the sender calls them; from the first piece on that is not, reads them in `charset`. */
+/**
+ * Passes chunks through while they are valid UTF-8, whatever the declared charset. From the first invalid chunk on,
+ * decodes as `charset`.
+ */
 function unlessUtf8(charset: string): Recoder {
   let recode: Recoder | undefined;
-  /** The beginning of a letter that the next piece ends. */
+  /** An incomplete character at the end of the previous chunk. */
   let held = Buffer.alloc(0);
   return (piece) => {
     if (recode !== undefined) return recode(piece);
@@ -57,7 +60,7 @@ function unlessUtf8(charset: string): Recoder {
   };
 }
 
-/** At the end, of a letter of UTF-8 that goes on behind it. */
+/** Counts the trailing bytes of an incomplete UTF-8 sequence. */
 function unfinishedBytes(bytes: Buffer): number {
   for (let count = 1; count <= Math.min(bytes.length, LETTER_BYTES_MAX - 1); count += 1) {
     const byte = bytes[bytes.length - count] ?? 0;
@@ -67,7 +70,7 @@ function unfinishedBytes(bytes: Buffer): number {
   return 0;
 }
 
-/** UTF-8 as it is; its reader says in which line a wrong byte stands. */
+/** Only strips the byte order mark. The consumer reports invalid bytes with their line number. */
 function passOn(): Recoder {
   let isFirst = true;
   return (piece = Buffer.alloc(0)) => {
@@ -77,17 +80,14 @@ function passOn(): Recoder {
   };
 }
 
-/** `undefined` ends it. */
+/** Returns a streaming transcoder. Pass `undefined` to flush it. */
 function recoder(charset: string): Recoder {
   const decoder = new TextDecoder(charset, { fatal: true });
   return (piece) => {
     try {
       return Buffer.from(decoder.decode(piece, { stream: piece !== undefined }));
     } catch {
-      throw new ApiError(
-        'BAD_REQUEST',
-        t.phrase('wrongCharset', { charset }),
-      );
+      throw new ApiError('BAD_REQUEST', t.phrase('wrongCharset', { charset }));
     }
   };
 }

@@ -1,12 +1,12 @@
-/** What is wrong with a parameter, in words that say what would be right. */
+/** Turns Valibot issues into messages that say what a parameter should be. */
 import type * as v from 'valibot';
 
-/** The beginning of each message that valibot makes itself; all others are ours. */
+/** Valibot's default messages start with this. Custom messages are kept as they are. */
 const OWN = 'Invalid ';
 
 type Issue = Pick<v.BaseIssue<unknown>, 'type' | 'message' | 'expected'> & { readonly requirement?: unknown };
 
-/** @param schema The schema of all parameters: it knows the names that there are. */
+/** @param schema The schema of all parameters, used to list the valid field names. */
 export function faultWords(issue: Issue, schema: v.GenericSchema): string {
   const { type, message, expected, requirement } = issue;
   if (!message.startsWith(OWN)) return message;

@@ -1,4 +1,4 @@
-/** Values between bytes (core, HTTP bodies) and JSON (contract). Lossless both ways. */
+/** Converts values losslessly between bytes and JSON strings. */
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
@@ -11,7 +11,7 @@ const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
 
 export const DEFAULT_CONTENT_TYPE = 'application/octet-stream';
 
-/** Text stays text when its bytes are UTF-8, everything else is base64. */
+/** Encodes valid UTF-8 as text, and anything else as base64. */
 export function encodeValue(bytes: Uint8Array): { readonly value: string; readonly encoding: Encoding } {
   try {
     return { value: decoder.decode(bytes), encoding: 'utf8' };

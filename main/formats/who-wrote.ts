@@ -1,13 +1,13 @@
-/** Names the author of something for the command line; the window has its own way with the same words. */
+/** Formats an author's name for the command line, in the same form as the window. */
 
 interface Writer {
   readonly id: string;
-  /** Name of the device; empty while its record is not known here. */
+  /** The device's name; empty until its member record arrives. */
   readonly name: string;
   readonly person: string | null;
 }
 
-/** "Anna Berg on Front desk laptop"; the device alone where it says nobody; the id of one that is not known. */
+/** Returns "Anna Berg on Front desk laptop", or only the device if it has no user, or the id if it is unknown. */
 export function whoWrote({ id, name, person }: Writer): string {
   if (name === '') return id;
   return person === null ? name : `${person} on ${name}`;

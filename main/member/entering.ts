@@ -56,8 +56,7 @@ export class Entering {
     const { parts, options, seat, stay, log, namePerson } = this.#init;
     const wasRemoved = stay.membership()?.status === 'removed';
     const isIn = stay.session !== undefined && !wasRemoved;
-    if (isIn || this.#isUnderWay || stay.isLeaving)
-      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
+    if (isIn || this.#isUnderWay || stay.isLeaving) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     this.#isUnderWay = true;
     try {
       // Check the ports before the invite is consumed: joining is useless if peers cannot connect.

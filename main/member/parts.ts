@@ -130,11 +130,20 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
         return {
           ok: false,
           code: error.code,
-          message: t.phrase('inviterUnreachable', { reason: error.message, advice: joinAdvicePhrase(error.outcome, process.platform) }),
+          message: t.phrase('inviterUnreachable', {
+            reason: error.message,
+            advice: joinAdvicePhrase(error.outcome, process.platform),
+          }),
         };
       }
       if (error instanceof InviteInvalidError || error instanceof JoinError)
-        return { ok: false, code: error.code, message: t.phrase(error.code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', { reason: error.message }) };
+        return {
+          ok: false,
+          code: error.code,
+          message: t.phrase(error.code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', {
+            reason: error.message,
+          }),
+        };
       throw error;
     }
   },

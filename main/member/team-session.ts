@@ -203,11 +203,7 @@ function hostAtDoor({ options }: SessionInit, engine: Engine, host: RunningHost 
   if (host === undefined || (status !== 'up' && status !== 'joining'))
     throw new ApiError('NO_TEAM', t.phrase('pairingWhileLeaving'));
   if (quarantine !== undefined) throw new ApiError('QUARANTINED', t.phrase('quarantined', { reason: quarantine }));
-  if (!options.mdns)
-    throw new ApiError(
-      'MDNS_OFF',
-      t.phrase('pairingWithoutMdns'),
-    );
+  if (!options.mdns) throw new ApiError('MDNS_OFF', t.phrase('pairingWithoutMdns'));
   return host;
 }
 
@@ -291,8 +287,7 @@ function dialling(
       await running()?.online;
       const host = running()?.host;
       if (host === undefined) throw noTeam();
-      if (underWay >= DIALS_MAX)
-        throw new ApiError('OVERLOADED', t.phrase('tooManyDials'));
+      if (underWay >= DIALS_MAX) throw new ApiError('OVERLOADED', t.phrase('tooManyDials'));
       underWay += 1;
       try {
         const { outcome, member = null } = await host.reach(address);
@@ -310,8 +305,7 @@ function dialling(
     async forgetAddress(address) {
       running()?.host?.forget(address);
       await kept.forget(address).catch((error: unknown) => {
-        if (error instanceof StoreReadOnlyError)
-          throw new ApiError('STORE_READ_ONLY', t.phrase('addressNotForgotten'));
+        if (error instanceof StoreReadOnlyError) throw new ApiError('STORE_READ_ONLY', t.phrase('addressNotForgotten'));
         throw error;
       });
     },

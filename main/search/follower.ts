@@ -1,7 +1,6 @@
 /**
- * Keeps the index equal to the store, as replicas are kept equal: by Merkle leaves. After a start the
- * leaves tell what changed while this device was off, without a look at any key that did not; while
- * it runs, each change names its key.
+ * Keeps the search index in sync with the store. At startup, comparing Merkle leaves finds the changed keys without
+ * reading the others. After that, change notices name each key.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -19,62 +18,60 @@ import type { Document, Leaves } from './protocol.ts';
 export interface FollowerInit {
   readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
   readonly index: Index;
-  /** Q of the team. */
   readonly partitions: number;
   readonly showsLatest: (bucket: string) => boolean;
-  /** Since the last question, did this member have much to do? */
+  /** Whether the member has been busy since the previous call. */
   readonly isBusy: () => boolean;
-  /** It is tried again a minute later. */
+  /** Indexing is retried a minute after an error. */
   readonly onError: (error: unknown) => void;
 }
 
-/** Changes of so long are taken in together. */
+/** Changes within this time are indexed together. */
 const SETTLE_MS = 300;
 /**
- * With more in that time a program writes, or somebody imports or fetches. Then, and while this member has much
- * else to do, changes wait for a pause or for a question: to take one in costs about as much as to keep the record.
+ * More changes than this within `SETTLE_MS` indicate bulk writes. Indexing costs about as much as storing, so during
+ * bulk writes or other load it waits for a pause or a query.
  */
 const BUSY_CHANGES = 3;
 const LATE_MS_MAX = 60_000;
-/** A question waits so long for them. */
+/** How long a query waits for pending changes to be indexed. */
 const SOUGHT_MS_MAX = 250;
-/** Changed keys that are kept in mind. Where there are more, the leaves tell which. */
+/** The most pending keys to track. Beyond that, the Merkle leaves are compared instead. */
 const CHANGED_MAX = 20_000;
-/** Keys that left this device tell nobody; nor does a change that could not be read. */
+/** A periodic comparison catches keys that moved off this device and changes that could not be read. */
 const COMPARE_AGAIN_MS = 10 * 60_000;
 const TRY_AGAIN_MS = 60_000;
 const LEAF_BYTES = 8;
-/** Read and handed over at once: a question waits for that long. */
+/** The size of an indexing batch, which a query may have to wait for. */
 const BATCH_BYTES = 1024 * 1024;
 const BATCH_KEYS = 500;
-/** After so much work it rests for as long: people come first. */
+/** After this much work, indexing pauses for as long, to favour interactive requests. */
 const WORK_MS = 20;
 const REST_MS_MAX = 200;
 
 interface Changed {
   readonly ref: KeyRef;
-  /** As the leaves have it. */
+  /** The key's hash in the Merkle leaves. */
   readonly hash?: Uint8Array;
 }
 
 export class Follower {
   readonly #init: FollowerInit;
-  /** By their ids. */
   readonly #changed = new Map<KeyRef['id'], KeyRef>();
   readonly #stopped = new AbortController();
-  /** All that was in the store at the start has been taken in. */
+  /** True once the initial comparison has finished. */
   #isWhole = false;
-  /** More has changed than is kept in mind. */
+  /** True if there were more than `CHANGED_MAX` pending keys. */
   #isBehind = false;
-  /** Since the last look. */
+  /** Changes during the current pause. */
   #changes = 0;
-  /** When changes were taken in last. */
+  /** When pending changes were last indexed. */
   #tookMs = 0;
-  /** Questions that wait until all that has changed before them is taken in. */
+  /** Callbacks of the queries that wait for pending changes. */
   #sought: (() => void)[] = [];
   #isTaking = false;
   #endPause: () => void = () => undefined;
-  /** Since the last rest. */
+  /** Time worked since the last pause. */
   #workedMs = 0;
   readonly #running: Promise<void>;
 
@@ -85,13 +82,13 @@ export class Follower {
 
   changed(bucket: string, key: string): void {
     this.#changes += 1;
-    // Whoever wrote it has just asked where it stands.
+    // This is cheap, because the write has just computed the same reference.
     const ref = keyRef(bucket, key, this.#init.partitions);
     if (this.#changed.size < CHANGED_MAX) this.#changed.set(ref.id, ref);
     else this.#isBehind = true;
   }
 
-  /** Somebody searches: what waits for a pause is taken in now. @returns whether the index has all that has changed so far. */
+  /** Indexes pending changes now, for a query. @returns whether the index is up to date. */
   async catchUp(): Promise<boolean> {
     if (!this.#isWhole) return false;
     if (this.#changed.size === 0 && !this.#isTaking) return !this.#isBehind;
@@ -104,14 +101,14 @@ export class Follower {
     return isDone && !this.#isBehind;
   }
 
-  /** Waits for what is under way: the store may be closed then. */
+  /** Waits for running work, so that the store can be closed afterwards. */
   async stop(): Promise<void> {
     this.#stopped.abort();
     this.#endPause();
     await this.#running;
   }
 
-  /** A full disk or a damaged row may be over later. */
+  /** Retries after errors, since a full disk or a damaged row may be temporary. */
   async #goOn(): Promise<void> {
     const { signal } = this.#stopped;
     while (!signal.aborted) {
@@ -143,7 +140,7 @@ export class Follower {
     while (isBusy && this.#sought.length === 0 && !this.#stopped.signal.aborted && performance.now() < untilMs) {
       this.#changes = 0;
       await this.#pause();
-      // Asked each time: it tells of the time since.
+      // Call `isBusy` on every iteration, because it measures the time since its previous call.
       isBusy = this.#init.isBusy() || this.#changes > BUSY_CHANGES;
       if (this.#changed.size === 0) return;
     }
@@ -173,7 +170,7 @@ export class Follower {
   }
 
   async #takeChanged(): Promise<void> {
-    // In the order of the index, which then changes a few pages a batch.
+    // Sorting in index order makes each batch touch few pages.
     const refs = [...this.#changed.values()].sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
     const sought = this.#sought;
     this.#changed.clear();
@@ -218,12 +215,12 @@ export class Follower {
     await sleep(restMs, undefined, { signal: this.#stopped.signal, ref: false }).catch(() => undefined);
   }
 
-  /** `undefined` for a record that is damaged: repair brings it back, and tells of it. */
+  /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */
   async #documentOf(changed: Changed | undefined): Promise<Document | undefined> {
     if (changed === undefined) return undefined;
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;
-    // Nobody looks for a part of a file, and there may be gigabytes of them: they are not read.
+    // File parts are not searchable and may total gigabytes, so they are not read.
     if (bucket === PARTS_BUCKET) return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
       const object = await this.#init.store.read(ref);
@@ -238,7 +235,7 @@ export class Follower {
   }
 }
 
-/** From the first leaf to the last one that are not what the leaves of all buckets together come to. */
+/** Returns the range of leaves in which the index differs from the XOR of all buckets' leaves. */
 function differingLeaves(
   sums: Uint8Array | undefined,
   buckets: readonly Uint8Array[],

@@ -1,15 +1,14 @@
 /**
- * The index: an SQLite file with full-text search (FTS5) that keeps no texts, only which words stand
- * in which key. It is derived from the store, so it may be deleted at any time, and one that is
- * damaged or of another version is.
+ * The search index is a contentless SQLite FTS5 file: it maps words to keys and stores no texts. It is derived from the
+ * store, so it may be deleted at any time, and is rebuilt if damaged or of another version.
  *
- *     keys     a row a key, with the hash of its siblings, and how many words it has
- *     leaves   these hashes XORed, a row a partition: the store's Merkle leaves, where both are equal
- *     words    the words of its name and of its texts, under the number of its row
- *     names    the words of its name alone: few, so a common word of the texts is no work here
+ *     keys     one row per key, with the hash of its siblings and its word count
+ *     leaves   the XOR of those hashes, one row per partition; equal to the store's Merkle leaves when in sync
+ *     words    the words of a key's name and texts, by row id
+ *     names    the words of its name only, so that words common in texts do not slow name matching
  *
- * FTS5 writes the words of each transaction by themselves, and merges them with others later, again and again. So one
- * goes on over many calls; what is in it is found already, and after a crash the leaves tell that it is missing.
+ * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
+ * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,19 +19,25 @@ import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
 import { findIn, passagesOf } from './texts.ts';
 import { termsOf } from './words.ts';
 
-/** Version of the tables, and of how words are cut. */
+/** Increase this when the tables or the tokenization change. */
 const VERSION = 7;
-/** Of a file beside the index after an error: then it is looked through before it is used again. */
+/** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
-/** Keys of a transaction, if nobody ends it before: the index writes about so many words at once. */
+/** A transaction is committed after this many keys at the latest. */
 const TRANSACTION_KEYS = 4_000;
-/** Of up to so many hits the shortest texts come first, of more the latest: to read all would take too long. */
+/**
+ * Up to this many hits are ranked shortest text first. Larger results are ranked newest first, which avoids reading
+ * them all.
+ */
 const RANKED_MAX = 400;
-/** Hits by name that stand before all others, for each way of asking. */
+/** The most name matches that each query variant puts first. */
 const NAMED_MAX = 200;
-/** Enough that no two folders have the same word. */
+/** Enough hex digits to avoid collisions between folders. */
 const PLACE_DIGITS = 24;
-/** Which words stand in which row, and no more. Beginnings of up to four letters are kept ready: thousands of words can have one. */
+/**
+ * Stores only which words occur in which row. Prefixes of up to four letters are indexed, since each may match
+ * thousands of words.
+ */
 const WORDS = `content='', contentless_delete=1, detail=none, prefix='1 2 3 4', tokenize="unicode61 remove_diacritics 0 categories 'L* N* M* Co'"`;
 
 const TABLES = `
@@ -52,7 +57,7 @@ interface KeyRow {
 }
 
 interface FoundRow extends KeyName {
-  /** Words that it has. */
+  /** The key's word count. */
   readonly length: number;
 }
 
@@ -66,7 +71,7 @@ export function openIndex(file: string): IndexCalls {
     statements.set(sql, statement);
     return statement;
   };
-  /** A full disk or a damaged page: which one it was is seen at the next opening. */
+  /** The error may be a full disk or a damaged page. The check at the next opening determines which. */
   const watched = <T>(work: () => T): T => {
     try {
       return work();
@@ -83,7 +88,7 @@ export function openIndex(file: string): IndexCalls {
       all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
     write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
   });
-  /** Keys that were added in the transaction. */
+  /** Keys added in the current transaction. */
   let added = 0;
   const forget = (partition: number, { id, leaf, hash }: KeyRow): void => {
     run('DELETE FROM words WHERE rowid = ?', id);
@@ -109,7 +114,7 @@ export function openIndex(file: string): IndexCalls {
       bucket,
     ))
       forget(partition, row);
-    // The store has it no more.
+    // The key is no longer in the store.
     if (hash === undefined) return;
     const name = [...placesOf(bucket, key), ...termsOf(key)];
     const words = [...new Set([...name, ...values.flatMap(passagesOf).flatMap(({ text }) => termsOf(text))])];
@@ -128,7 +133,7 @@ export function openIndex(file: string): IndexCalls {
     }
     sums.fold(partition, leaf, hash);
   };
-  /** All of the transaction or nothing: the leaves tell the rest. */
+  /** An error rolls back the whole transaction. The next comparison of leaves finds the lost keys. */
   const inTransaction = (work: () => void): void =>
     watched(() => {
       try {
@@ -205,8 +210,8 @@ export function openIndex(file: string): IndexCalls {
 }
 
 /**
- * A process that was killed, or a power failure, costs nothing: the log is on the disk before any page
- * of the file changes, so no page has to be looked through at the next opening.
+ * Opens or recreates the index. The write-ahead log makes it crash-safe, so no integrity check is needed after a kill
+ * or a power failure.
  */
 function open(file: string): Database {
   const dir = dirname(file);
@@ -214,7 +219,7 @@ function open(file: string): Database {
   // These indexes belong to a team that this device has left.
   for (const name of readdirSync(dir))
     if (!name.startsWith(basename(file))) rmSync(join(dir, name), { recursive: true, force: true });
-  // The store's lock keeps every other process out; a killed one leaves this behind.
+  // A killed process leaves this lock behind. The store's lock already excludes other processes.
   rmSync(`${file}.lock`, { recursive: true, force: true });
   try {
     const database = prepared(file);
@@ -227,7 +232,7 @@ function open(file: string): Database {
     }
     database.close();
   } catch {
-    // No database, or a broken one: made anew below.
+    // The file is missing or broken, and is recreated below.
   }
   for (const name of readdirSync(dir)) rmSync(join(dir, name), { recursive: true, force: true });
   const fresh = prepared(file);
@@ -237,7 +242,7 @@ function open(file: string): Database {
 
 function prepared(file: string): Database {
   const database = new sqlite.Database(file);
-  // The log is in this process alone, as there is no shared memory. It is flushed once for many changes.
+  // This SQLite build has no shared memory, so WAL needs exclusive locking. The log is synced once for many changes.
   database.exec(
     'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -16000;',
   );
@@ -249,15 +254,15 @@ function pragma(database: Database, name: string): unknown {
 }
 
 /**
- * Whole words first, then the last one by its beginning, as people type it, then all of them. For a
- * whole word, rows are read only as far as they are wanted; for a long beginning, those of all words
- * that have it are joined first.
+ * Builds the query variants in order: whole words, then the last word as a prefix, then all words as prefixes. Whole
+ * words come first because their rows are read lazily, while a long prefix first merges the rows of every matching
+ * word.
  */
 function matchesOf({ words, bucket, folder }: Query): readonly string[] {
   const place = bucket === undefined ? '' : ` AND "${placeOf(bucket, folder)}"`;
-  // Only a word that is kept whole has several spellings.
+  // Only a word that is not split into terms has alternative spellings.
   const terms = words.flatMap(([word, ...others]) => termsOf(word).map((term) => [term, ...others]));
-  // They hold letters and digits alone, so no quote can end one early.
+  // Terms contain only letters and digits, so they need no escaping.
   const begunFrom = (first: number): string =>
     terms
       .map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`)
@@ -265,15 +270,15 @@ function matchesOf({ words, bucket, folder }: Query): readonly string[] {
   return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
 }
 
-/** The bucket of a key, and each folder that it is in. */
+/** The scope tokens for a key's bucket and each folder above it. */
 function placesOf(bucket: string, key: string): readonly string[] {
   const ends = [...key.matchAll(/\//g)].map(({ index }) => index + 1);
   return [0, ...ends].map((end) => placeOf(bucket, key.slice(0, end)));
 }
 
 /**
- * One word for a bucket or a folder of one, whatever its name has in it. No text has its first character, which stands for nothing.
- * @param folder With its last slash.
+ * Hashes a bucket or folder into one token. It starts with a private-use character, which no indexed word contains.
+ * @param folder Includes the trailing slash.
  */
 function placeOf(bucket: string, folder = ''): string {
   return `\u{e000}${createHash('sha256').update(`${bucket}\0${folder}`).digest('hex').slice(0, PLACE_DIGITS)}`;

@@ -1,4 +1,4 @@
-/** The index from the member's side: each call is a message to its thread. */
+/** The member's proxy for the index. Each call is a message to the worker thread. */
 import { Worker } from 'node:worker_threads';
 import type { IndexCalls, Op, Reply, Request } from './protocol.ts';
 
@@ -9,16 +9,16 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** From the sources, or from the bundle, where all stands in one folder. */
+/** The worker's path differs between the sources and the bundle. */
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './search-worker.js', import.meta.url);
 
-/** @param onEnd Called once when the thread has ended by itself: what was asked is rejected, and it answers no more. */
+/** @param onEnd Called once when the thread exits. Pending and later calls are rejected. */
 export function startIndex(file: string, onEnd: (error: Error) => void): Index {
   const waiting = new Map<number, Waiting>();
   let last = 0;
   let ended: Error | undefined;
   const worker = new Worker(SCRIPT, { workerData: { file } });
-  // The member ends when it is told to, whatever the index does.
+  // The worker must not keep the process alive.
   worker.unref();
   worker.on('message', (reply: Reply) => {
     const one = waiting.get(reply.id);

@@ -1,6 +1,6 @@
 /**
- * Merkle leaves over what is in the index: the hashes of its keys XORed, a row a partition. A burst of changes touches most
- * partitions many times, so the rows wait in memory for the end of the transaction.
+ * The index's Merkle leaves: the XOR of its keys' hashes, one row per partition. A burst of changes touches most
+ * partitions many times, so rows are buffered until the transaction ends.
  */
 export interface SumRows {
   readonly read: (partition: number) => Uint8Array | undefined;
@@ -19,7 +19,7 @@ export class LeafSums {
     this.#rows = rows;
   }
 
-  /** Adds a hash to its leaf, or takes it out: XOR undoes itself. */
+  /** Adds a hash to its leaf or removes it, since XOR is its own inverse. */
   fold(partition: number, leaf: number, hash: Uint8Array): void {
     let sums = this.#changed.get(partition);
     if (sums === undefined) {
@@ -30,19 +30,19 @@ export class LeafSums {
     for (let at = 0; at < HASH_BYTES; at += 1) sums[from + at] = (sums[from + at] ?? 0) ^ (hash[at] ?? 0);
   }
 
-  /** Before the transaction ends. */
+  /** Call this before committing. */
   save(): void {
     for (const [partition, sums] of this.#changed) this.#rows.write(partition, packed(sums));
     this.#changed.clear();
   }
 
-  /** The transaction came to nothing. */
+  /** Call this after a rollback. */
   forget(): void {
     this.#changed.clear();
   }
 }
 
-/** Leaves that are not empty, each after its number: in a small store most are, and they would be larger than its texts. */
+/** Stores only non-empty leaves, each after its number. In a small store, the empty ones would outweigh the texts. */
 function packed(sums: Uint8Array): Uint8Array {
   const row = new Uint8Array(ROW_BYTES_MAX);
   let end = 0;
@@ -60,7 +60,7 @@ function packed(sums: Uint8Array): Uint8Array {
 
 export function unpacked(row: Uint8Array): Uint8Array {
   const sums = new Uint8Array(LEAVES * HASH_BYTES);
-  // A number beyond them is damage: what it says is compared with the store like any other leaf.
+  // The modulo keeps a corrupt leaf number in range. The comparison with the store then finds the mismatch.
   for (let at = 0; at < row.length; at += 1 + HASH_BYTES)
     sums.set(row.subarray(at + 1, at + 1 + HASH_BYTES), ((row[at] ?? 0) % LEAVES) * HASH_BYTES);
   return sums;

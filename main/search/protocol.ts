@@ -1,4 +1,4 @@
-/** Questions of the member to the thread that keeps the index, and their answers. */
+/** The messages between the member and the index thread. */
 import type { Found, Value } from './texts.ts';
 import type { Sought } from './words.ts';
 
@@ -10,7 +10,7 @@ export interface Entry {
   readonly hash: Uint8Array;
 }
 
-/** Neighbouring Merkle leaves of a partition, the last one included. */
+/** An inclusive range of Merkle leaves in one partition. */
 export interface Leaves {
   readonly partition: number;
   readonly first: number;
@@ -25,31 +25,31 @@ export interface KeyName {
 export interface Document extends KeyName {
   readonly partition: number;
   readonly leaf: number;
-  /** `undefined`: the store has the key no more. */
+  /** `undefined` if the key is no longer in the store. */
   readonly hash: Uint8Array | undefined;
-  /** Nothing for a deleted key: it is kept in mind, and not found. */
+  /** Empty for a deleted key, which is tracked but never matches. */
   readonly values: readonly Value[];
 }
 
 export interface Query {
   readonly words: readonly Sought[];
   readonly bucket?: string;
-  /** Of the bucket, with its last slash; empty: all of it. */
+  /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
   readonly from: number;
   readonly limit: number;
 }
 
 export interface IndexCalls {
-  /** Merkle leaves by partition, of all that is in the index: as `sumLeaves` gives them for a store. */
+  /** Returns the index's Merkle leaves by partition, in the form that `sumLeaves` returns for a store. */
   readonly sums: () => ReadonlyMap<number, Uint8Array>;
-  /** Forgets what is not under the leaves any more. @returns which of the entries are new or changed. */
+  /** Removes the keys in this range that are not among `entries`. @returns the positions of new and changed entries. */
   readonly compare: (leaves: Leaves, entries: readonly Entry[]) => readonly number[];
-  /** They are found from now on, and on the disk after the next `save`. */
+  /** Documents are searchable immediately, and durable after the next `save`. */
   readonly add: (documents: readonly Document[]) => void;
   readonly save: () => void;
   readonly find: (query: Query) => readonly KeyName[];
-  /** Where the words stand in these; `undefined` for one that has them no more. */
+  /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (
     words: readonly Sought[],
     documents: readonly (KeyName & { readonly values: readonly Value[] })[],

@@ -1,4 +1,4 @@
-/** Full-text search over what this device keeps. */
+/** Full-text search over the records on this device. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../p2p/index.ts';
@@ -14,7 +14,7 @@ import type { Found } from './texts.ts';
 import { wordsOf } from './words.ts';
 
 export interface Search {
-  /** @throws ApiError `BAD_REQUEST` for a question without a word, or about a folder of no bucket. */
+  /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
   find(question: Question): Promise<SearchPage>;
   stop(): Promise<void>;
 }
@@ -22,28 +22,28 @@ export interface Search {
 export interface Question {
   readonly q: string;
   readonly bucket?: string;
-  /** Of the bucket, with its last slash; empty: all of it. */
+  /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
   readonly limit: number;
-  /** Hits that were given already. */
+  /** The number of hits to skip. */
   readonly from: number;
 }
 
 export interface SearchInit {
   readonly dataDir: string;
   readonly store: FollowerInit['store'];
-  /** Its id: another team has another index. */
+  /** The team's id. Each team has its own index. */
   readonly team: string;
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
   readonly log: Log;
 }
 
-/** Beside the store, which may be set aside or copied without it. */
+/** Outside the store's folder, so that the store can be archived or copied without it. */
 const INDEX_DIR = 'search';
-/** Or at the first question: a start has other things to do. */
+/** The index opens after this delay or at the first query, to keep startup fast. */
 const OPENS_AFTER_MS = 10_000;
-/** A member whose event loop works for a larger share of the time has none for the index. */
+/** Indexing is deferred while event loop utilization exceeds this. */
 const BUSY_SHARE = 0.2;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
@@ -117,7 +117,7 @@ function openIndexOf({ dataDir, store, team, partitions, engine, log }: SearchIn
   };
 }
 
-/** @returns tells whether the event loop had much to do since it was asked last. */
+/** Returns a function that reports whether the event loop was busy since its previous call. */
 function loopWatch(): () => boolean {
   let last = performance.eventLoopUtilization();
   return () => {
@@ -130,7 +130,7 @@ function loopWatch(): () => boolean {
 
 type Stored = KeyName & { readonly stored: readonly StoredValue[] };
 
-/** None for a key that has changed since it was indexed, and has the words no more. */
+/** Returns no hit for a key that has changed since indexing and no longer matches. */
 function hitOf({ bucket, key, stored }: Stored, found: Found | undefined): readonly SearchHit[] {
   const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
   if (found === undefined || newest === undefined) return [];

@@ -1,4 +1,4 @@
-/** The searchable part of a value: the lines of a text, the fields of a record. */
+/** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../shared/merge/json-source.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
 import { begunWords, placeIn, type Sought } from './words.ts';
@@ -10,7 +10,7 @@ export interface Value {
 
 export interface Passage {
   readonly text: string;
-  /** The name of the field that it stands in. */
+  /** The field that contains the text. */
   readonly field?: string;
 }
 
@@ -20,13 +20,13 @@ export interface Found {
   readonly snippet: string;
 }
 
-/** Lists and objects in each other; deeper ones are not looked into. */
+/** JSON nested deeper than this is not indexed. */
 const DEPTH_MAX = 32;
 const SNIPPET_CHARS = 160;
-/** Characters before the word that was found. */
+/** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
-/** Nothing for pictures and other files that are no text. */
+/** Returns nothing for binary values. */
 export function passagesOf({ bytes, contentType }: Value): readonly Passage[] {
   const text = readText(bytes, contentType)?.value;
   if (text === undefined) return [];
@@ -34,7 +34,7 @@ export function passagesOf({ bytes, contentType }: Value): readonly Passage[] {
   return (isJson ? fieldsOf(text) : undefined) ?? [{ text }];
 }
 
-/** Numbers as they are written: `JSON.parse` makes 12.5 of 12.50, and rounds long ones. */
+/** Keeps numbers as written. `JSON.parse` would turn 12.50 into 12.5 and round long numbers. */
 function fieldsOf(text: string): readonly Passage[] | undefined {
   const parsed = parseSource(text);
   if (!('root' in parsed)) return undefined;
@@ -51,9 +51,9 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   return found;
 }
 
-/** Where the words stand; `undefined` where they are not, or no more. */
+/** Locates the best match; `undefined` unless all words occur. */
 export function findIn(name: string, values: readonly Value[], sought: readonly Sought[]): Found | undefined {
-  // All words may stand in different places; the line with most of them is shown.
+  // The words may be spread over several lines. The line with the most matches is shown.
   const missing = new Set(sought);
   const begunIn = (text: string): number => {
     const begun = begunWords(text, sought);
@@ -75,7 +75,7 @@ export function findIn(name: string, values: readonly Value[], sought: readonly 
   return best.field === undefined ? { where: 'text', snippet } : { where: 'field', field: best.field, snippet };
 }
 
-/** A piece of the line with the first of the words in it. */
+/** Cuts a snippet around a match. */
 function around(line: string, sought: readonly Sought[]): string {
   const text = line.replace(/\s+/g, ' ').trim();
   if (text.length <= SNIPPET_CHARS) return text;

@@ -1,9 +1,9 @@
 /**
- * Words as people look for them: without case, accents or width, also in languages that write no blanks. What the index has of a
- * text and what a question asks for are made here together, or they would not meet.
+ * Tokenizes text for search, ignoring case, accents and character width, and including languages written without
+ * spaces. Indexing and queries share this module so that their terms match.
  */
 
-/** Letters that are no accented ones, and are typed as if they were. */
+/** Letters without a Unicode decomposition, folded to what people type. */
 const PLAIN: Readonly<Record<string, string>> = {
   ß: 'ss',
   ø: 'o',
@@ -17,35 +17,35 @@ const PLAIN: Readonly<Record<string, string>> = {
   ς: 'σ',
 };
 const SPECIAL = new RegExp(`[${Object.keys(PLAIN).join('')}]`, 'g');
-/** Marks are letters' own in Thai, Hindi and others; those around a sign, as in 1️⃣, are of no word. */
+/** Combining marks are part of words in Thai, Hindi and other scripts. Enclosing marks, as in 1️⃣, are not. */
 const WORD = /[\p{L}\p{N}\p{Mn}\p{Mc}]+/gu;
-/** Accents of Latin, Greek and Cyrillic, points of Hebrew and Arabic: people leave them out. */
+/** Latin, Greek and Cyrillic accents, and Hebrew and Arabic vowel points, which people omit when searching. */
 const ACCENTS = '[\\u0300-\\u036f\\u0591-\\u05c7\\u064b-\\u065f\\u0670]';
-/** Soft hyphens, joiners, and what chooses a shape of the sign before it: nobody sees them, and texts are copied with them. */
+/** Soft hyphens, joiners and variation selectors. They are invisible, but occur in copied text. */
 const UNSEEN = '[\\u200d\\u00ad\\u2060\\ufeff]|[\\ufe00-\\ufe0f\\u{e0100}-\\u{e01ef}]';
 const UNTYPED = new RegExp(`${ACCENTS}|${UNSEEN}`, 'gu');
 /**
- * Languages that put no blanks between words. Where one ends is a guess, and another one in another sentence. So a word in them is
- * found wherever its letters stand: the index has a piece of two or three letters from each letter on.
+ * Scripts without spaces between words. Word boundaries there depend on context, so the index stores overlapping
+ * n-grams of two or three characters, and a word matches anywhere.
  */
 const SIGNS = unspaced('Han', 'Hiragana', 'Katakana');
 const ALPHABETS = unspaced('Thai', 'Lao', 'Khmer', 'Myanmar');
 const UNSPACED_RUNS = new RegExp(`${SIGNS}|${ALPHABETS}`, 'gu');
 const IS_UNSPACED = new RegExp(`^(?:${SIGNS}|${ALPHABETS})$`, 'u');
 const IS_SIGNS = new RegExp(`^${SIGNS}$`, 'u');
-/** As they are written where the keyboard lacks them. */
+/** Transliterations used on keyboards without these letters. */
 const SPELT: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' };
 const SPELT_OUT = new RegExp(`[${Object.keys(SPELT).join('')}]`, 'g');
 const ASCII = /^[\0-\x7f]*$/;
-/** Longer ones are no words; their beginning still finds them. */
+/** Longer words are truncated, and still match by prefix. */
 const WORD_CHARS_MAX = 64;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** A word that is looked for, in each of its spellings: `muller` and `mueller` for `Müller`. Any of them will do. */
+/** A query word with its alternative spellings, such as `muller` and `mueller` for `Müller`. Any of them may match. */
 export type Sought = readonly [string, ...string[]];
 
-/** Of a question, in their order, as often as they stand there. */
+/** Splits a query into words, keeping order and duplicates. */
 export function wordsOf(text: string): readonly Sought[] {
   const others = askedWords(plain(spelt(composed(text))));
   return askedWords(plain(text)).map((word, at) => {
@@ -54,15 +54,15 @@ export function wordsOf(text: string): readonly Sought[] {
   });
 }
 
-/** What the index has of a text. If a word is in it, each term of the word is one of these, or begins one. */
+/** Returns the terms to index for a text. For any word in the text, each of its terms is a prefix of one of these. */
 export function termsOf(text: string): readonly string[] {
   const letters = withUmlautsSpelt(text);
   return [...spacedWords(letters), ...(letters.match(UNSPACED_RUNS) ?? []).flatMap(piecesOf)];
 }
 
-/** `MÜLL` and `Mull` are the same. */
+/** Folds case and accents, so that `MÜLL` equals `Mull`. */
 function plain(text: string): string {
-  // Most text is, and the rest costs ten times as much.
+  // Most text is ASCII, and the general path is ten times slower.
   if (ASCII.test(text)) return text.toLowerCase();
   return text
     .normalize('NFKD')
@@ -72,7 +72,7 @@ function plain(text: string): string {
     .replace(SPECIAL, (letter) => PLAIN[letter] ?? letter);
 }
 
-/** Who looks for `Mueller` finds `Müller`: behind the text, its words with umlauts stand once more. */
+/** Appends transliterated copies of words with umlauts, so that `Mueller` finds `Müller`. */
 function withUmlautsSpelt(text: string): string {
   const letters = plain(text);
   const whole = ASCII.test(text) ? '' : composed(text);
@@ -81,7 +81,7 @@ function withUmlautsSpelt(text: string): string {
   return `${letters}\n${plain(spelt(words.join(' ')))}`;
 }
 
-/** In lower case, each umlaut as one letter. */
+/** Lowercases and composes, so that each umlaut is one character. */
 function composed(text: string): string {
   return text.normalize('NFC').toLowerCase();
 }
@@ -90,7 +90,7 @@ function spelt(letters: string): string {
   return letters.replace(SPELT_OUT, (letter) => SPELT[letter] ?? letter);
 }
 
-/** About where the word stands; -1: nowhere. */
+/** Returns the word's approximate offset, or -1. */
 export function placeIn(text: string, spellings: Sought): number {
   const places = [plain(text), plain(spelt(composed(text)))].flatMap((letters) =>
     spellings.map((one) => letters.indexOf(one)),
@@ -98,10 +98,10 @@ export function placeIn(text: string, spellings: Sought): number {
   return places.find((at) => at >= 0) ?? -1;
 }
 
-/** @returns which of these begin some word of the text, or stand in a part of it that has no blanks. */
+/** Returns the query words that are a prefix of a word in the text, or occur in a run without spaces. */
 export function begunWords(text: string, sought: readonly Sought[]): readonly Sought[] {
   const letters = withUmlautsSpelt(text);
-  // Long texts have a word in few of their lines; only those are cut.
+  // Most lines do not match, so check for substrings before tokenizing.
   const there = sought.filter((spellings) => spellings.some((one) => letters.includes(one)));
   if (there.length === 0) return there;
   const words = spacedWords(letters);
@@ -133,7 +133,7 @@ function piecesOf(run: string): readonly string[] {
   return letters.map((_, at) => letters.slice(at, at + length).join(''));
 }
 
-/** Signs that these scripts share, such as ー, are parts of words; their punctuation is not. */
+/** Matches letters of these scripts, including shared ones such as ー, but not their punctuation. */
 function unspaced(...scripts: readonly string[]): string {
   return `(?:(?=[\\p{L}\\p{N}\\p{M}])[${scripts.map((script) => `\\p{scx=${script}}`).join('')}])+`;
 }

@@ -1,4 +1,4 @@
-/** A thread of its own for the index: neither a question nor a new text holds up a write. */
+/** Runs the index in its own thread, so that neither queries nor indexing delay writes. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { openIndex } from './index-file.ts';
 import type { IndexCalls, Reply, Request } from './protocol.ts';

@@ -1,4 +1,4 @@
-/** The facts of a running member, and the report on them. */
+/** Collects the facts about a running member and builds the doctor's report from them. */
 import { networkInterfaces } from 'node:os';
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../contract/doctor-facts.ts';

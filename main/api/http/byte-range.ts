@@ -1,6 +1,6 @@
-/** Reads the range of a value that a `GET` asks for (RFC 9110, section 14). */
+/** Parses the `Range` header (RFC 9110, section 14). */
 
-/** Bytes from `start` to before `end`. */
+/** `end` is exclusive. */
 export interface ByteRange {
   readonly start: number;
   readonly end: number;
@@ -9,8 +9,8 @@ export interface ByteRange {
 const RANGE = /^bytes=[ \t]*(\d*)-(\d*)[ \t]*$/i;
 
 /**
- * `whole`: no range, one that is not valid, or several, which a server may pass over.
- * @param ifRange The value that the client has a part of. Only a strong tag proves that it is this one.
+ * Returns `whole` if the range is absent, invalid or multipart, which a server may ignore.
+ * @param ifRange The `If-Range` header. Only a strong tag matches.
  */
 export function rangeOf(
   { range, ifRange }: { readonly range: string | undefined; readonly ifRange: string | undefined },

@@ -1,4 +1,4 @@
-/** The bytes of one version as the answer to a `GET`: all or a range of them, or that the client has them already. */
+/** Responds to a `GET` with one version's bytes, with support for ranges and conditional requests. */
 import { manifestOf } from '../../formats/manifest.ts';
 import type { Files } from '../../files/files.ts';
 import { rangeOf, type ByteRange } from './byte-range.ts';
@@ -11,7 +11,7 @@ interface Content {
   readonly read: (range: ByteRange) => AsyncIterable<Buffer> | Iterable<Buffer>;
 }
 
-/** Of one version, whoever sends it. `writtenAt`: ISO 8601. */
+/** The headers that describe a version. `writtenAt` is ISO 8601. */
 export function versionHeaders(version: Pick<Sibling, 'dot' | 'writtenBy' | 'writtenAt'>): RawHeaders {
   return [
     'ETag',
@@ -27,7 +27,7 @@ export function versionHeaders(version: Pick<Sibling, 'dot' | 'writtenBy' | 'wri
 
 const tagOf = ({ dot }: Pick<Sibling, 'dot'>): string => `"${dot}"`;
 
-/** @throws ApiError `QUORUM_UNREACHABLE` when its first part cannot be fetched; later it can only break off. */
+/** @throws ApiError `QUORUM_UNREACHABLE` if the first part is unavailable. A later failure aborts the response. */
 export async function sendContent(
   { request, response, method }: Exchange,
   sibling: Sibling,
@@ -55,7 +55,7 @@ export async function sendContent(
   }
   const range = asked === 'whole' ? { start: 0, end: content.size } : asked;
   const pieces = method === 'HEAD' ? undefined : iteratorOf(content.read(range));
-  // Before the headers: what cannot be fetched is an answer of its own.
+  // Fetch the first part before sending headers, so that a failure can still become an error response.
   const first = await pieces?.next();
   response.statusCode = asked === 'whole' ? 200 : 206;
   if (asked !== 'whole') response.setHeader('Content-Range', `bytes ${range.start}-${range.end - 1}/${content.size}`);
@@ -86,7 +86,7 @@ function iteratorOf(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIter
   })();
 }
 
-/** A cache on the way may have made the tag a weak one, which is enough here (RFC 9110, section 13.1.2). */
+/** Uses weak comparison, because a cache may have weakened the tag (RFC 9110, section 13.1.2). */
 function hasTag(known: string | undefined, tag: string): boolean {
   return known?.split(',').some((candidate) => ['*', tag].includes(candidate.trim().replace(/^W\//, ''))) === true;
 }

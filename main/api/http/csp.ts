@@ -1,10 +1,10 @@
 const NONCE_PATTERN = /^[A-Za-z0-9+/_-]{16,}={0,2}$/;
 
 /**
- * The policy of every page: own files only, no inline script, styles by nonce (CodeMirror adds its
- * style sheets at run time), and Trusted Types, so that a value shown can never become markup.
- * @param forms Whether a form of the page may be sent to its own origin.
- * @throws when the nonce could break out of the header.
+ * Builds the pages' Content Security Policy: same-origin files only, no inline scripts, and Trusted Types so that a
+ * value can never become markup. Styles need a nonce, because CodeMirror adds style sheets at run time.
+ * @param forms Whether the page may submit forms to its own origin.
+ * @throws if the nonce could break out of the header.
  */
 export function contentSecurityPolicy(nonce: string, forms: 'forms' | 'no-forms' = 'no-forms'): string {
   if (!NONCE_PATTERN.test(nonce)) throw new Error('a CSP nonce is base64 of at least 12 bytes');
@@ -12,7 +12,7 @@ export function contentSecurityPolicy(nonce: string, forms: 'forms' | 'no-forms'
     "default-src 'none'",
     "script-src 'self'",
     `style-src 'self' 'nonce-${nonce}'`,
-    // Pictures, sound and films of notes and files, and PDFs in the browser's own viewer: the page makes each blob with such a type.
+    // The page creates blobs for the pictures, audio, video and PDFs that it shows.
     "img-src 'self' data: blob:",
     "media-src 'self' blob:",
     'frame-src blob:',
@@ -27,10 +27,10 @@ export function contentSecurityPolicy(nonce: string, forms: 'forms' | 'no-forms'
   ].join('; ');
 }
 
-/** The policy of scripts, which counts where one runs as a worker: it loads others of its own origin, and reaches nothing. */
+/** The policy for scripts that run as workers: they may load same-origin scripts and nothing else. */
 export const SCRIPT_POLICY = "default-src 'none'; script-src 'self'";
 
-/** The page with this load's nonce in `<meta name="csp-nonce">`, added when the page has none. */
+/** Sets the page's `<meta name="csp-nonce">`, adding the element if it is missing. */
 export function withNonce(html: string, nonce: string): string {
   const meta = `<meta name="csp-nonce" content="${nonce}">`;
   const placeholder = /<meta\s[^>]*name=["']csp-nonce["'][^>]*>/i;

@@ -1,10 +1,10 @@
-/** One HTTP request and its answer: the target taken apart by hand, bodies bounded, plain answers. */
+/** Helpers for one HTTP request and its response: parsing the target, reading bodies with limits, and sending. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError, errorBody, statusOf } from '../../contract/api-error.ts';
 import { tooLarge } from '../../formats/values.ts';
 
 export interface Target {
-  /** Percent-decoded, one a segment: a `%2F` is part of its segment, `..` is a name as any other. */
+  /** Percent-decoded path segments. `%2F` does not split a segment, and `..` is an ordinary name. */
   readonly segments: readonly string[];
   readonly query: URLSearchParams;
 }
@@ -19,9 +19,9 @@ const URL_CHARS_MAX = 8_192;
 export const JSON_TYPE = 'application/json; charset=utf-8';
 const NO_QUERY = new URLSearchParams();
 const BODY_TIMEOUT_MS = 30_000;
-/** Limit for all bodies that are being read, over all doors: one too many is refused as overloaded. */
+/** Total memory for request bodies across all listeners. Requests beyond it fail with `OVERLOADED`. */
 export const BODIES_BYTES_MAX = 64 * 1024 * 1024;
-/** A refused upload is read on until nothing has come for so long, so that its sender gets to see the answer. */
+/** A rejected upload is drained until it is idle for this long, so that the client can read the response. */
 const SILENCE_MS = 2_000;
 
 /** @throws ApiError `BAD_REQUEST`. */
@@ -42,7 +42,11 @@ export function parseTarget(url: string): Target {
   }
 }
 
-/** The whole body. @param what It is, in words. @throws ApiError `VALUE_TOO_LARGE` as soon as it is known, `BAD_REQUEST`. */
+/**
+ * Reads the whole body.
+ * @param what Names the body in the error message.
+ * @throws ApiError `VALUE_TOO_LARGE` as soon as the limit is exceeded, or `BAD_REQUEST`.
+ */
 export async function readBody(request: IncomingMessage, bytesMax: number, what = 'value'): Promise<Buffer> {
   const body = await readStart(request, bytesMax);
   if (Buffer.isBuffer(body)) return body;
@@ -50,7 +54,10 @@ export async function readBody(request: IncomingMessage, bytesMax: number, what 
   throw tooLarge(what, bytesMax);
 }
 
-/** The whole body, or, where it is larger, a stream of it: whoever does not read that to its end discards the request. @throws ApiError `BAD_REQUEST`. */
+/**
+ * Returns the whole body, or a stream if it exceeds `bytesMax`. A caller that abandons the stream must `discard` the
+ * request. @throws ApiError `BAD_REQUEST`.
+ */
 export function readStart(request: IncomingMessage, bytesMax: number): Promise<Buffer | AsyncIterable<Buffer>> {
   const declared = Number(request.headers['content-length'] ?? 0);
   if (declared > bytesMax) return Promise.resolve(streamOf(request, []));
@@ -100,11 +107,11 @@ function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | A
   });
 }
 
-/** Its sender waits while nobody reads. */
+/** Streams a body with backpressure. */
 async function* streamOf(request: IncomingMessage, head: readonly Buffer[]): AsyncGenerator<Buffer, void> {
   yield* head;
   try {
-    // A client whose body is no longer read still gets an answer.
+    // Keep the socket open if the reader stops early, so that the client still gets a response.
     yield* request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
   } catch {
     throw brokenOff();
@@ -130,13 +137,13 @@ export function sendJson(response: ServerResponse, status: number, body: unknown
   sendBytes(response, status, JSON_TYPE, Buffer.from(JSON.stringify(body)));
 }
 
-/** Name and value in turn. */
+/** Alternating names and values. */
 export type RawHeaders = readonly string[];
 
-/** With its headers, a text of so many characters goes out in one write that allocates nothing. */
+/** A body up to this size is sent with its headers in one write, without an allocation. */
 const ONE_WRITE_CHARS = 12 * 1024;
 
-/** What `sendBytes` answers, for where every microsecond counts: all headers at once, in one write with the body. */
+/** A faster `sendBytes` for the hot path. It sets all headers at once and sends them in one write with the body. */
 export function sendWhole(
   response: ServerResponse,
   status: number,
@@ -145,14 +152,14 @@ export function sendWhole(
 ): void {
   const size = Buffer.byteLength(body);
   response.writeHead(status, [...headers, 'Content-Length', String(size), ...SAFE_HEADERS]);
-  // node:http joins a text to the headers; bytes would be a second piece of the write.
+  // node:http concatenates a string body with the headers, but writes a buffer separately.
   if (size > ONE_WRITE_CHARS) response.end(body);
   else if (typeof body !== 'string')
     response.end(Buffer.from(body.buffer, body.byteOffset, size).toString('latin1'), 'latin1');
   else response.end(body, size === body.length ? 'latin1' : 'utf8');
 }
 
-/** Bytes that nobody may sniff, run or keep. */
+/** Sends bytes with headers that prevent sniffing, script execution and caching. */
 export function sendBytes(response: ServerResponse, status: number, contentType: string, bytes: Uint8Array): void {
   setBytes(response, status, contentType, bytes);
   response.end(bytes);
@@ -165,7 +172,7 @@ function setBytes(response: ServerResponse, status: number, contentType: string,
   setSafeHeaders(response);
 }
 
-/** No sniffing, no framing, no cache; a stored value opened as a page runs no script. */
+/** Prevent sniffing, framing and caching, and stop a stored value from running scripts if it is opened as a page. */
 const SAFE_HEADERS: RawHeaders = [
   'X-Content-Type-Options',
   'nosniff',
@@ -179,7 +186,7 @@ const SAFE_HEADERS: RawHeaders = [
   "default-src 'none'; frame-ancestors 'none'; sandbox",
 ];
 
-/** Those that whoever answers may have decided already. */
+/** Headers that a route may override. */
 const OWN_HEADERS: readonly string[] = ['Content-Security-Policy', 'Cache-Control'];
 
 export function setSafeHeaders(response: ServerResponse): void {
@@ -189,7 +196,7 @@ export function setSafeHeaders(response: ServerResponse): void {
   }
 }
 
-/** Resolves when the reader has caught up or gone. */
+/** Resolves when the stream drains or closes. */
 export function drained(response: NodeJS.WritableStream): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
@@ -200,7 +207,7 @@ export function drained(response: NodeJS.WritableStream): Promise<void> {
   });
 }
 
-/** Any failure, cleanly; after the answer began it can only break off. */
+/** Sends an error response, or aborts the connection if the headers were already sent. */
 export function sendError(response: ServerResponse, error: unknown): void {
   if (response.headersSent) {
     response.destroy();
@@ -216,15 +223,15 @@ export function sendError(response: ServerResponse, error: unknown): void {
     response.end(bytes);
     return;
   }
-  // Whoever still sends finds the connection closed, and no answer, if it ends now.
+  // Ending now would reset the connection, and a client that is still sending would miss the response.
   response.write(bytes);
   request.once('end', () => response.end());
   discard(request);
 }
 
-/** Reads on without a use for it, as long as something comes, and no longer than any other body may take. */
+/** Drains the rest of a request while data keeps arriving, up to the usual body timeout. */
 export function discard(request: IncomingMessage): void {
-  // It may break off, which is no news any more.
+  // An aborted body no longer matters.
   request.on('error', () => undefined);
   request.resume();
   endWhenSilent(request, Math.ceil(BODY_TIMEOUT_MS / SILENCE_MS));
@@ -238,6 +245,6 @@ function endWhenSilent(request: IncomingMessage, looksLeft: number): void {
     if (!request.complete && (socket.bytesRead === seen || looksLeft === 0)) socket.destroy();
     else endWhenSilent(request, looksLeft - 1);
   };
-  // What came while this process had no turn is read first.
+  // `setImmediate` lets data that arrived while the event loop was blocked be read first.
   setTimeout(() => setImmediate(look), SILENCE_MS).unref();
 }

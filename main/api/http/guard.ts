@@ -1,7 +1,6 @@
 /**
- * Who may use HTTP on loopback. Any page in any browser of this machine can send requests here, so
- * the host that it believes to talk to (DNS rebinding) and the page that it runs on must be ours,
- * and it must know the token. CVE-2018-5702 is the lesson.
+ * Access control for HTTP on loopback. Any web page open on this machine can send requests here, so a request needs our
+ * exact Host (against DNS rebinding), our Origin and the token. See CVE-2018-5702.
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -13,7 +12,7 @@ export interface Guard {
   checkSource(request: IncomingMessage): void;
   /** The bearer token. @throws ApiError `UNAUTHORIZED`. */
   checkToken(request: IncomingMessage): void;
-  /** A token from elsewhere (the socket's query). @throws ApiError `UNAUTHORIZED`. */
+  /** Checks a token from the WebSocket's query string. @throws ApiError `UNAUTHORIZED`. */
   checkGivenToken(token: string | undefined): void;
 }
 
@@ -31,7 +30,7 @@ export function tcpGuard(init: { readonly host: string; readonly port: number; r
   };
 }
 
-/** Lets only requests pass whose Host, and Origin if there is one, are exactly those of a listener on `host:port`. */
+/** Requires Host, and Origin if present, to match `host:port` exactly. */
 export function sourceCheck(host: string, port: number): Guard['checkSource'] {
   const hosts = allowedHosts(host, port);
   return ({ headers }) => {
@@ -46,7 +45,7 @@ export function sourceCheck(host: string, port: number): Guard['checkSource'] {
   };
 }
 
-/** For the unix socket or pipe: the file's mode is the lock, and no browser can reach it. */
+/** Guards the Unix socket or named pipe. File permissions control access, and browsers cannot reach it. */
 export function socketGuard(): Guard {
   return {
     checkSource({ headers }) {
@@ -57,7 +56,7 @@ export function socketGuard(): Guard {
   };
 }
 
-/** Names under which a listener on this address may be addressed, with the port. */
+/** The valid Host headers for a listener on this address. */
 function allowedHosts(host: string, port: number): ReadonlySet<string> {
   const names = new Set([host]);
   if (host === '127.0.0.1' || host === '::1' || host === 'localhost') {
@@ -71,7 +70,7 @@ function allowedHosts(host: string, port: number): ReadonlySet<string> {
   return new Set(written.flatMap((name) => (port === 80 ? [name, `${name}:80`] : [`${name}:${port}`])));
 }
 
-/** In constant time for all that are as long as the token, whose length is no secret. */
+/** Compares in constant time. The token's length is not secret. */
 function isEqual(given: Buffer, expected: Buffer): boolean {
   return given.length === expected.length && timingSafeEqual(given, expected);
 }

@@ -1,4 +1,7 @@
-/** HTTP over one listener (TCP or the data dir's socket): limits first, then guard, then routes. */
+/**
+ * Serves HTTP on one listener, either TCP or the data folder's socket. Requests pass limits, then the guard, then
+ * routing.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Backend, Dispatch } from '../dispatch.ts';
@@ -19,7 +22,7 @@ import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
 
 export interface HttpServer {
-  /** Where it listens: a URL for TCP, the path for a socket. */
+  /** A URL for TCP, or the path of the socket. */
   readonly address: string;
   readonly port: number;
   stop(): Promise<void>;
@@ -29,13 +32,16 @@ export interface HttpInit extends Pick<ListenerInit, 'listen' | 'onUnexpected' |
   readonly dispatch: Dispatch;
   readonly backend: Pick<Backend, 'metrics' | 'engine' | 'membership'>;
   readonly serveFile: ServeFile;
-  /** Made once the port is known. */
+  /** Called once the port is known. */
   readonly guard: (port: number) => Guard;
 }
 
-/** A context stands in a header. */
+/** Large enough for a causal context. */
 const HEADER_BYTES_MAX = 80 * 1024;
-/** Each costs some 30 KB. More than the engine takes requests at once, so that one too many is answered, not cut off. */
+/**
+ * Each connection uses about 30 KB. The limit exceeds the engine's request limit, so that excess requests get an error
+ * response instead of a reset.
+ */
 const CONNECTIONS_MAX = 16_384;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
@@ -112,7 +118,10 @@ async function serve(
   return route(routes, exchange);
 }
 
-/** No more than whether it serves: whoever asks has shown no token. A removed member serves only its own owner. */
+/**
+ * Reveals only whether the member is serving, because this route needs no token. A removed member counts as not
+ * serving.
+ */
 function sendHealth(response: ServerResponse, backend: HttpInit['backend']): void {
   const membership = backend.membership();
   if (membership?.status === 'removed') {

@@ -1,4 +1,4 @@
-/** The ground of each HTTP listener: how many connections it takes, how long they may be silent, what garbage gets. */
+/** The base of every HTTP listener: connection limits, timeouts and responses to malformed requests. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Socket } from 'node:net';
@@ -12,7 +12,7 @@ export interface Listener {
 }
 
 export interface Serving {
-  /** Whatever it throws is answered as an error. */
+  /** A rejection becomes an error response. */
   request(request: IncomingMessage, response: ServerResponse): Promise<void>;
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   stop(): void;
@@ -20,24 +20,24 @@ export interface Serving {
 
 export interface ListenerInit {
   readonly listen: { readonly path: string } | { readonly host: string; readonly port: number };
-  /** Called once, with the port that was taken. */
+  /** Called once with the bound port. */
   readonly serve: (port: number) => Serving;
   readonly onUnexpected: (error: unknown) => void;
   readonly connectionsMax: number;
-  /** From one address; without it there is no such bound. */
+  /** The limit per remote address. Unlimited by default. */
   readonly connectionsOfOneMax?: number;
   readonly headerBytesMax: number;
   /** Shorter in tests. */
   readonly idleTimeoutMs?: number;
 }
 
-/** From here on a connection is closed after its answer, which makes room for those that wait. */
+/** Above this many connections, keep-alive is disabled to make room for waiting clients. */
 const CROWD = 1_024;
-/** Connections that wait for their turn to be accepted; the system may allow fewer. */
+/** The accept queue's length. The operating system may cap it. */
 const BACKLOG = 4_096;
 const HEADERS_TIMEOUT_MS = 10_000;
 const KEEP_ALIVE_MS = 10_000;
-/** Nothing moved on the connection this long, and it is the client's turn. Watchers get a heartbeat more often. */
+/** Closes a connection that is idle while waiting for the client. Watchers get heartbeats more often than this. */
 const IDLE_TIMEOUT_MS = 120_000;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
@@ -45,12 +45,12 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
   const server = createServer({
     maxHeaderSize: init.headerBytesMax,
     headersTimeout: HEADERS_TIMEOUT_MS,
-    // Java's client offers HTTP/2 with its first request, and means that request all the same.
+    // Java's client sends an HTTP/2 upgrade header with its first request, which must still be served normally.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
   server.maxConnections = init.connectionsMax;
   server.keepAliveTimeout = KEEP_ALIVE_MS;
-  // Whole requests have no deadline of their own (an import may be long): bodies have.
+  // Imports may take long, so requests have no overall deadline. Body reads have their own.
   server.requestTimeout = 0;
   server.setTimeout(init.idleTimeoutMs ?? IDLE_TIMEOUT_MS);
   const served = new WeakMap<Socket, Served>();
@@ -69,7 +69,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
       try {
         sendError(response, error);
       } catch (unsendable) {
-        // A header that was set before may not fit the error.
+        // A header that was set earlier may be incompatible with the error response.
         init.onUnexpected(unsendable);
         response.destroy();
       }
@@ -90,7 +90,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
   };
 }
 
-/** @param ofOneMax An address that has so many already gets no further one. @returns how many there are now. */
+/** Enforces the limit per remote address. @returns a function that counts the open connections. */
 function countConnections(server: Server, ofOneMax: number): () => number {
   const byAddress = new Map<string, number>();
   let all = 0;
@@ -116,12 +116,14 @@ interface Served {
   readonly response: ServerResponse;
 }
 
-/** All of the request is here and no answer yet: a repair may take as long as it takes. */
+/**
+ * True while a complete request awaits its response. Such a connection never times out, since a repair may take long.
+ */
 function isOurTurn(served: Served | undefined): boolean {
   return served !== undefined && served.request.complete && !served.response.headersSent;
 }
 
-/** Answers a request that is not HTTP, or too large, in the same shape, and closes the connection. */
+/** Answers a malformed, oversized or slow request with the usual JSON error, and closes the connection. */
 function refuseGarbage(error: NodeJS.ErrnoException, socket: NodeJS.WritableStream & Partial<Socket>): void {
   const status = error.code === 'HPE_HEADER_OVERFLOW' ? 431 : error.code === 'ERR_HTTP_REQUEST_TIMEOUT' ? 408 : 400;
   const body = JSON.stringify({
@@ -146,7 +148,7 @@ function listen(server: Server, where: ListenerInit['listen']): Promise<number> 
   });
 }
 
-/** As it stands in a URL. */
+/** Formats a host for a URL. */
 export function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }

@@ -1,6 +1,6 @@
 /**
- * Node's HTTP server, by `require`: imported as a module, `node:http` also loads the client for the web
- * that is behind `fetch`, which takes as long as a third of a member's own code.
+ * Loads `node:http` with `require`. An ES import also loads the `fetch` client, which takes a third as long as loading
+ * the member's own code.
  */
 import type * as Http from 'node:http';
 import { createRequire } from 'node:module';

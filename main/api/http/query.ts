@@ -1,8 +1,8 @@
-/** Query parameters as the calls want them. A parameter given twice or half is refused. */
+/** Converts query strings to call parameters. Repeated and malformed parameters are rejected. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { QueryType } from '../../engine/call.ts';
 
-/** The named parameters that are there, converted. @throws ApiError `BAD_REQUEST`. */
+/** Converts the listed parameters that are present. @throws ApiError `BAD_REQUEST`. */
 export function pick(
   query: URLSearchParams,
   kinds: Readonly<Record<string, QueryType | undefined>>,
@@ -14,14 +14,14 @@ export function pick(
     const [text, ...more] = query.getAll(name);
     if (text === undefined || kind === undefined) continue;
     if (more.length > 0) throw new ApiError('BAD_REQUEST', `${name}: given more than once`);
-    // Whoever asks for page after page has nothing to go on after at first.
+    // A paging loop may send an empty cursor for the first page.
     if (name === 'after' && text === '') continue;
     picked[name] = convert(name, kind, text);
   }
   return picked;
 }
 
-/** Other parameters may be misspelt without harm, and are passed over. @throws ApiError `BAD_REQUEST`. */
+/** Unknown parameters are ignored, but a misspelt `dryRun` would cause real writes. @throws ApiError `BAD_REQUEST`. */
 function checkSpelling(names: Iterable<string>): void {
   for (const name of names) {
     if (name !== 'dryRun' && /^dry[-_]?run$/i.test(name))

@@ -1,4 +1,4 @@
-/** Which route a request takes. Paths are lists of segments; `:name` takes any one segment. */
+/** Matches requests to routes by path segment. `:name` matches any one segment. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { Method } from '../../engine/call.ts';
 import type { Exchange } from './exchange.ts';

@@ -1,6 +1,6 @@
 /**
- * The interface's files for a browser, out of `dist/renderer`. The page needs no token (it holds
- * no data); what it asks for does. Each page answer carries a fresh nonce for its style sheets.
+ * Serves the window's files from `dist/renderer`. They contain no data and need no token. Each page response has a
+ * fresh style nonce.
  */
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -23,12 +23,15 @@ const TYPES: Readonly<Record<string, string>> = {
   '.bcmap': 'application/octet-stream',
 };
 
-/** Named by their contents. A browser keeps them, and what it has compiled: the window then opens without that work, and a phone fetches nothing. */
+/**
+ * Content-hashed assets are cached forever, with their compiled code. The window opens faster, and a phone refetches
+ * nothing.
+ */
 const HASHED = /^assets\/[\w.-]+-[\w-]{8}\.\w+$/;
 
 export type ServeFile = (segments: readonly string[], response: ServerResponse) => Promise<void>;
 
-/** Serves files below `root`; every path without an extension is the page. */
+/** Serves files under `root`. Any path without an extension returns `index.html`. */
 export function serveFiles(root: string): ServeFile {
   return async (segments, response) => {
     const name = segments.at(-1) ?? '';
@@ -54,7 +57,7 @@ async function servePage(root: string, response: ServerResponse): Promise<void> 
   sendBytes(response, 200, 'text/html; charset=utf-8', Buffer.from(withNonce(page, nonce)));
 }
 
-/** The file's path, or `undefined` for anything that is not plainly below the root. */
+/** Resolves a path under `root`; `undefined` if a segment is unusual or the path escapes. */
 function within(root: string, segments: readonly string[]): string | undefined {
   const plain = segments.every((segment) => /^[A-Za-z0-9_][A-Za-z0-9._-]*$/.test(segment));
   const path = resolve(root, ...segments);

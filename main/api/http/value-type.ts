@@ -1,6 +1,6 @@
 /**
- * The content type of a value that came over HTTP. It is kept as a program said it, unless the program
- * said none: `curl --data` calls everything a form, and `curl --upload-file` says nothing.
+ * Chooses the content type of a value sent over HTTP. The client's type is kept unless it is a default: `curl --data`
+ * labels everything as a form, and `curl --upload-file` sends no type.
  */
 import { isUtf8 } from 'node:buffer';
 import { essenceOf } from '../../formats/charset.ts';
@@ -8,14 +8,14 @@ import { typeOfName } from '../../formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE, toContentType } from '../../formats/values.ts';
 
 const FORM_TYPE = 'application/x-www-form-urlencoded';
-/** As the URL Standard writes one field of a form. */
+/** One form field as the URL Standard serializes it. */
 const FIELD = /^(?:[\w.*+-]|%[0-9A-F]{2})*=(?:[\w.*+-]|%[0-9A-F]{2})*$/i;
 const RECORD_TYPE = 'application/json';
 const TEXT_TYPE = 'text/plain; charset=utf-8';
 
 /**
- * @param said The header, if there was one.
- * @param value All of it; of a larger one nothing.
+ * @param said The `Content-Type` header, if any.
+ * @param value The whole value, or a placeholder for a streamed one.
  * @throws ApiError `BAD_REQUEST`.
  */
 export function valueType(said: string | undefined, key: string, value: Uint8Array): string {

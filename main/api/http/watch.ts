@@ -1,4 +1,4 @@
-/** Server-sent events to any number of watchers, each bounded: who does not read is cut off. */
+/** Sends server-sent events to watchers. A watcher that stops reading is disconnected. */
 import type { ServerResponse } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ApiEvent } from '../../contract/index.ts';
@@ -18,7 +18,7 @@ export interface Watchers {
 
 const WATCHERS_MAX = 256;
 const QUEUED_BYTES_MAX = 1024 * 1024;
-/** Keeps proxies and dead-connection detection happy. */
+/** Keeps proxies from closing idle streams, and detects dead connections. */
 const HEARTBEAT_MS = 15_000;
 
 export function createWatchers(dispatch: Dispatch): Watchers {
@@ -31,7 +31,7 @@ export function createWatchers(dispatch: Dispatch): Watchers {
     let text: string | undefined;
     for (const [response, filter] of watchers) if (passes(event, filter)) write(response, (text ??= format(event)));
   };
-  // Each event holds a context that is made for it: not for nobody.
+  // Subscribe only while there are watchers, because each event encodes a context.
   let stopEvents: (() => void) | undefined;
   const left = (response: ServerResponse): void => {
     watchers.delete(response);
@@ -68,7 +68,7 @@ function passes(event: ApiEvent, { bucket, prefix }: WatchFilter): boolean {
   return (bucket === undefined || event.bucket === bucket) && event.key.startsWith(prefix);
 }
 
-/** JSON has no line feeds outside of strings, and inside they are escaped: one `data` line. */
+/** `JSON.stringify` emits no line breaks, so one `data` line is enough. */
 function format({ type, ...data }: ApiEvent): string {
   return `event: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
 }

@@ -1,4 +1,4 @@
-/** Addresses at which a phone in the same network may find this computer. */
+/** Finds the local addresses that a phone on the same network can reach. */
 import { isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
@@ -8,12 +8,12 @@ interface Place {
   readonly internal: boolean;
 }
 
-/** RFC 1918. A phone's door is for the own network: an address that the world can reach is none. */
+/** RFC 1918. The phone server never listens on a public address. */
 const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/;
-/** Names of cables and radios on Linux, macOS and Windows; tunnels and bridges of virtual machines have others. */
+/** Ethernet and Wi-Fi interface names on Linux, macOS and Windows, as opposed to tunnels and virtual bridges. */
 const CABLE_OR_RADIO = /^(en|eth|wl|wi-?fi|ethernet|wlan)/i;
 
-/** The likeliest first. */
+/** Physical interfaces come first. */
 export function lanHosts(places: readonly Place[] = placesNow()): readonly string[] {
   const found = places.filter(({ address, internal }) => !internal && isIPv4(address) && PRIVATE.test(address));
   const likely = found.filter(({ name }) => CABLE_OR_RADIO.test(name));

@@ -1,7 +1,4 @@
-/**
- * The phones of this member and the door through which they come. Nothing listens for phones until somebody
- * adds one, and nothing does once the last key is void or taken back: the list of phones is the switch.
- */
+/** Manages this member's phones and their server. The server runs only while at least one key or code is valid. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { noTeam } from '../../engine/call.ts';
@@ -19,10 +16,10 @@ import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.
 import { t } from '../../shared/messages/errors.ts';
 
 export interface OwnPhonesInit {
-  /** The file as it was kept last. */
+  /** The saved file's contents. */
   readonly kept: Uint8Array | undefined;
   readonly keep: (bytes: Uint8Array) => Promise<void>;
-  /** Where phones are to come in; `undefined`: at this computer's address in its network. */
+  /** The address to listen on. Defaults to this computer's LAN address. */
   readonly at: Place | undefined;
   readonly log: Log;
   readonly now?: () => number;
@@ -31,7 +28,7 @@ export interface OwnPhonesInit {
 export interface Served {
   readonly dispatch: Dispatch;
   readonly serveFile: ServeFile;
-  /** Of the team that this device is in now. */
+  /** The current team's id. */
   readonly teamId: () => string | undefined;
 }
 
@@ -42,11 +39,11 @@ interface Place {
 
 type End = (reason: Dismissal) => void;
 
-/** A laptop may be in another network for now. */
+/** Listening is retried, because a laptop may be on another network for a while. */
 const RETRY_MS = 15_000;
-/** The time at which a phone was last there is written so often at most. */
+/** Minimum interval for saving when a phone was last seen. */
 const SEEN_KEPT_MS = 10 * 60_000;
-/** The same while its page stays open: after a power cut the phone still comes in. */
+/** The interval while a page stays open, so that the key is still valid after a power failure. */
 const OPEN_KEPT_MS = 24 * 3_600_000;
 const form = v.object({
   teamId: v.nullable(v.string()),
@@ -61,21 +58,21 @@ export class OwnPhones implements PhoneDesk {
   readonly #now: () => number;
   readonly #keys: PhoneKeys;
   readonly #handlers = new Set<() => void>();
-  /** Pages that are open now, by phone. */
+  /** The open pages, by phone id. */
   readonly #open = new Map<string, ReadonlySet<End>>();
   #served: Served | undefined;
   #stopEvents: () => void = () => undefined;
-  /** The team whose records the keys open. */
+  /** The team that the keys are valid for. */
   #teamId: string | null;
   #place: Place | null;
   #door: Door | undefined;
-  /** Why the door does not open. */
+  /** Why the server could not start. */
   #trouble: string | null = null;
   #keptAt = 0;
-  /** The disk has what is here. */
+  /** False while there are unsaved changes. */
   #isKept = true;
   #isStopped = false;
-  /** The last change of door or file: one after the other. */
+  /** Serializes changes to the server and the file. */
   #last: Promise<unknown> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
 
@@ -88,7 +85,7 @@ export class OwnPhones implements PhoneDesk {
     this.#place = place;
   }
 
-  /** Opens the door if there are phones. */
+  /** Starts the server if there are phones. */
   async begin(served: Served): Promise<void> {
     this.#served = served;
     this.#stopEvents = served.dispatch.onTeam(() => this.#look());
@@ -113,17 +110,16 @@ export class OwnPhones implements PhoneDesk {
     }));
     const hosts = this.#hosts();
     const door = this.#door;
-    // A socket outlives the address that it listens at.
+    // A listening socket stays open after its address disappears.
     const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#trouble;
     return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
   async add({ name, host }: { readonly name: string; readonly host?: string }): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
-    if (this.#keys.isFull)
-      throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
+    if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
     const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
-      // Where it was before, for the phones that are in already.
+      // Return to the previous address for the existing phones.
       void this.#settle();
       throw error;
     });
@@ -134,7 +130,7 @@ export class OwnPhones implements PhoneDesk {
   }
 
   async remove(phoneId: string): Promise<Phones> {
-    // Its pages first: they may still say that nobody types there any more.
+    // Close the pages before revoking the key, so that they can still clear their typing state.
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
     if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
     this.#tell();
@@ -142,10 +138,7 @@ export class OwnPhones implements PhoneDesk {
       await this.#keep();
     } catch (error) {
       this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
-      throw new ApiError(
-        'STORE_READ_ONLY',
-        t.phrase('phoneRemovalNotSaved'),
-      );
+      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneRemovalNotSaved'));
     }
     await this.#settle();
     return this.list();
@@ -168,7 +161,7 @@ export class OwnPhones implements PhoneDesk {
     await this.#inTurn(() => this.#close());
   }
 
-  /** Keys open the records of one team. */
+  /** Revokes all keys when the team changes. */
   #look(): void {
     const teamId = this.#served?.teamId() ?? null;
     if (teamId === this.#teamId) return;
@@ -198,7 +191,6 @@ export class OwnPhones implements PhoneDesk {
     });
   }
 
-  /** Addresses at which phones may come in. */
   #hosts(): readonly string[] {
     const { at } = this.#init;
     return at === undefined ? lanHosts() : [at.host];
@@ -214,15 +206,11 @@ export class OwnPhones implements PhoneDesk {
       );
     const open = this.#door?.host;
     const chosen = host ?? (open !== undefined && hosts.includes(open) ? open : hosts[0]);
-    if (chosen === undefined)
-      throw new ApiError(
-        'BAD_REQUEST',
-        t.phrase('noNetworkForPhones'),
-      );
+    if (chosen === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noNetworkForPhones'));
     return chosen;
   }
 
-  /** Moves the door if it is elsewhere. @throws ApiError `BAD_REQUEST`. */
+  /** Starts the server on `host`, or moves it there. @throws ApiError `BAD_REQUEST`. */
   async #openAt(host: string): Promise<Door> {
     if (this.#door?.host === host) return this.#door;
     if (this.#door !== undefined) await this.#close();
@@ -239,7 +227,7 @@ export class OwnPhones implements PhoneDesk {
         onUnexpected: (error) => log('error', 'A phone’s call failed.', { err: error }),
       });
     try {
-      // A phone finds the window at the port that it knows.
+      // Reuse the previous port, which is part of the URL that phones have saved.
       const door =
         at !== undefined && at.port !== 0
           ? await listenAt(at.port)
@@ -285,7 +273,7 @@ export class OwnPhones implements PhoneDesk {
     return {
       dispatch: phoneDispatch(dispatch, phone.name, () => this.#isLetIn(phoneId)),
       onOpen: (end) => {
-        // It may have been taken back while the socket was being opened.
+        // The key may have been revoked during the handshake.
         if (!this.#keys.has(phoneId)) end(NO_KEY);
         this.#open.set(phoneId, new Set([...(this.#open.get(phoneId) ?? []), end]));
         this.#saw(phoneId);
@@ -299,7 +287,7 @@ export class OwnPhones implements PhoneDesk {
     };
   }
 
-  /** Asked at each call and event of an open page, which uses its key by them. */
+  /** Runs for every call and event of an open page, and counts as a use of the key. */
   #isLetIn(phoneId: string): boolean {
     if (this.#keys.has(phoneId)) {
       this.#keys.see(phoneId);
@@ -307,7 +295,7 @@ export class OwnPhones implements PhoneDesk {
       return true;
     }
     const ends = this.#open.get(phoneId) ?? [];
-    // Before they end: a page that ends says that nobody types there any more, and so comes here again.
+    // Delete first: closing a page makes a `sayTyping` call, which re-enters this method.
     this.#open.delete(phoneId);
     for (const end of ends) end(NO_KEY);
     return false;
@@ -352,7 +340,7 @@ function elsewhereWords(host: string): string {
   return `Phones come in at ${host}, which is not an address of this computer now. They find it again once it is back in that network.`;
 }
 
-/** A file that cannot be read costs the keys, not the start. */
+/** An unreadable file loses the keys, but does not prevent startup. */
 function keptIn(bytes: Uint8Array | undefined): v.InferOutput<typeof form> {
   const none = { teamId: null, place: null, phones: [] };
   if (bytes === undefined) return none;

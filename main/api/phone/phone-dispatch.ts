@@ -18,7 +18,10 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'missed',
 ]);
 
-/** The calls of one phone. @param isLetIn Asked before each call and after it: a key that was taken back gets no answer. */
+/**
+ * Wraps the dispatcher for one phone.
+ * @param isLetIn Checked before and after each call, so that a revoked key gets no result.
+ */
 export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: () => boolean): SessionDispatch {
   const checkKey = (): void => {
     if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
@@ -27,8 +30,7 @@ export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: 
     async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
       checkKey();
       const access = isCallName(call) ? CALLS[call].phone : undefined;
-      if (access === undefined)
-        throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
+      if (access === undefined) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
       const result = await dispatch.call(call, params).catch((error: unknown) => {
         throw withoutPath(error);
       });
@@ -42,7 +44,7 @@ export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: 
   };
 }
 
-/** The store says which file the disk refuses. */
+/** Removes the file path from a disk error. */
 function withoutPath(error: unknown): unknown {
   return error instanceof ApiError && error.code === 'STORE_READ_ONLY'
     ? new ApiError(error.code, DISK_REFUSES_WRITES, error.facts)

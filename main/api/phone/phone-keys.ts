@@ -1,6 +1,6 @@
 /**
- * The keys of phones. A code stands in a QR code, lives ten minutes in memory and is worth one key. The
- * phone keeps the key; the disk has only its hash, and the key is void 30 days after it was last used.
+ * The phones' keys. A QR code carries a code that is kept in memory for ten minutes and can be exchanged for one key.
+ * The phone stores the key, and the disk only its hash. A key expires after 30 days without use.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';
@@ -31,7 +31,7 @@ export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
 /** A phone that has a key. */
 export type Phone = v.InferOutput<typeof phone>;
 
-/** A phone that is still to scan its code. */
+/** A phone that has not scanned its code yet. */
 export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt'> {
   readonly codeHash: Buffer;
   readonly expiresAt: number;
@@ -47,7 +47,7 @@ export class PhoneKeys {
     this.#now = now;
   }
 
-  /** Those whose key is valid now. */
+  /** The phones with unexpired keys. */
   get phones(): readonly Phone[] {
     const since = this.#now() - KEY_IDLE_MS;
     return this.#phones.filter(({ seenAt }) => seenAt > since);
@@ -75,7 +75,7 @@ export class PhoneKeys {
     return { ...expected, code };
   }
 
-  /** Turns a code into a key, once. `undefined`: there is no such code, or no longer. */
+  /** Exchanges a code for a key, once. Returns `undefined` for an unknown or expired code. */
   redeem(code: string): { readonly phoneId: string; readonly key: string } | undefined {
     const hash = digest(code);
     const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
@@ -99,12 +99,12 @@ export class PhoneKeys {
     return this.phones.some((one) => one.phoneId === phoneId);
   }
 
-  /** It is there at this moment. */
+  /** Records a use of the key. */
   see(phoneId: string): void {
     this.#phones = this.phones.map((one) => (one.phoneId === phoneId ? { ...one, seenAt: this.#now() } : one));
   }
 
-  /** False: there is no such phone. */
+  /** Returns false if there is no such phone. */
   remove(phoneId: string): boolean {
     const isThere = this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
     this.#phones = this.#phones.filter((one) => one.phoneId !== phoneId);
@@ -117,7 +117,7 @@ export class PhoneKeys {
   }
 }
 
-/** SHA-256: codes and keys are random, so nobody finds them by their hash. */
+/** Codes and keys are random, so unsalted SHA-256 is sufficient. */
 function digest(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }

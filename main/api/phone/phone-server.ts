@@ -1,7 +1,6 @@
 /**
- * The listener for phones, apart from that of this computer's own programs. It serves the window's files, turns
- * a code into a key, and opens the socket over which the window speaks. There are no other requests: what a
- * phone may do is decided at the calls.
+ * The server for phones, separate from the one for local programs. It only serves the window's files, exchanges codes
+ * for keys, and accepts the window's WebSocket. `phone-dispatch.ts` restricts the calls.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
@@ -18,7 +17,7 @@ import { WrongTries } from './wrong-tries.ts';
 export interface Door {
   readonly host: string;
   readonly port: number;
-  /** As it stands in the phone's address bar. */
+  /** The URL that phones open. */
   readonly address: string;
   stop(): Promise<void>;
 }
@@ -33,9 +32,9 @@ export interface DoorInit {
   /** 0: the system picks one. */
   readonly port: number;
   readonly serveFile: ServeFile;
-  /** A code for a key. `undefined`: it is unknown, used or too old. */
+  /** Exchanges a code for a key. Returns `undefined` if the code is unknown, used or expired. */
   readonly redeem: (code: string) => PhoneKey | undefined;
-  /** `undefined`: the key is unknown, or was taken back. */
+  /** Returns `undefined` if the key is unknown or revoked. */
   readonly enter: (key: PhoneKey) => Entered | undefined;
   readonly onUnexpected: (error: unknown) => void;
 }
@@ -45,10 +44,10 @@ export interface Entered {
   readonly onOpen: (end: (reason: Dismissal) => void) => () => void;
 }
 
-/** The page knows this number: it goes on only with another code. */
+/** The page recognizes this close code and asks for a new QR code. */
 export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone is not let in.' };
 
-/** A browser opens some six for the files and one for each page that stays open. */
+/** A browser opens about six connections for files, and one for each open page. */
 const CONNECTIONS_OF_ONE_MAX = 24;
 const CONNECTIONS_MAX = 256;
 const SOCKETS_MAX = 64;
@@ -112,7 +111,7 @@ export async function openDoor({
           if (request.method !== 'GET' && request.method !== 'HEAD')
             throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
           if (segments[0] === 'v1') throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
-          // A browser forgets a cookie 30 days after it was set, also one that is used every day.
+          // Renew the cookie on each page load. Otherwise it would expire after 30 days even if used daily.
           const key = cookie.in(request);
           if (key !== undefined && !segments.some((name) => name.includes('.')))
             response.setHeader('Set-Cookie', cookie.set(key));
@@ -131,7 +130,7 @@ interface Cookie {
   set(key: PhoneKey): string;
 }
 
-/** Browsers send cookies to every port of a host: the name tells the members of one computer apart. */
+/** Browsers share cookies across the ports of a host, so the name includes the port. */
 function cookieOf(port: number): Cookie {
   const name = `ringleaf-phone-${port}`;
   const pattern = new RegExp(`(?:^|; )${name}=([0-9a-f]{16})\\.([\\w-]{43})(?:;|$)`);

@@ -1,7 +1,9 @@
-/** How often an address may be wrong: ten times a minute, and then nothing of it is looked at until the minute is over. */
+/**
+ * Rate-limits failed attempts. After ten failures within a minute, an address is rejected for the rest of that minute.
+ */
 const TRIES_MAX = 10;
 const WINDOW_MS = 60_000;
-/** Addresses remembered; more than a home or an office has. */
+/** More addresses than a home or office network has. */
 const ADDRESSES_MAX = 1_024;
 
 interface Tries {
@@ -25,7 +27,7 @@ export class WrongTries {
   count(address: string): void {
     const { since, count } = this.#recent(address);
     this.#tries.delete(address);
-    // The one that was wrong longest ago goes first.
+    // Evict the address whose last failure is oldest.
     const [oldest] = this.#tries.keys();
     if (this.#tries.size >= ADDRESSES_MAX && oldest !== undefined) this.#tries.delete(oldest);
     this.#tries.set(address, { since, count: count + 1 });

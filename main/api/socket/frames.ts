@@ -1,9 +1,8 @@
 /**
- * One client's frames in, answers and events out: the same over a MessagePort and a WebSocket.
+ * Serves one client's frames, over either a MessagePort or a WebSocket.
  *
- * A MessagePort tells nobody how much it holds, so its client says how many events it has taken.
- * One that hangs is told of no more than `untakenMax`; once it has caught up it hears that it
- * missed some, which is one event however many there were, and asks anew for what it shows.
+ * A MessagePort has no backpressure, so the client reports how many events it has processed. Once it is `untakenMax`
+ * events behind, further events are dropped. When it catches up, it receives one `missed` event and reloads.
  */
 import { ApiError, errorBody } from '../../contract/api-error.ts';
 import type { ApiEvent, ServerFrame } from '../../contract/index.ts';
@@ -12,17 +11,17 @@ import { OpenKeys } from './open-keys.ts';
 import { isCallName } from '../calls.ts';
 
 export interface FrameSession {
-  /** A frame as it came, already parsed. Never throws. */
+  /** Handles a parsed but unvalidated frame. Never throws. */
   receive(frame: unknown): void;
   close(): void;
 }
 
-/** What a client reaches through its frames. */
+/** The part of the dispatcher that frames can use. */
 export type SessionDispatch = Pick<Dispatch, 'call' | 'onEvent'>;
 
 const CALLS_IN_FLIGHT_MAX = 256;
 
-/** @param untakenMax Events that the client may have before it. Without it the way there has a bound of its own. */
+/** @param untakenMax The most unacknowledged events. Omit it if the transport has its own limit. */
 export function openSession(
   dispatch: SessionDispatch,
   send: (frame: ServerFrame) => void,
@@ -43,7 +42,7 @@ export function openSession(
     if (!hasMissed) tell(event);
   });
   const take = (count: number): void => {
-    // A client cannot have taken more than it was sent.
+    // Ignore stale and impossible counts.
     if (count <= taken || count > sent) return;
     taken = count;
     if (!hasMissed || sent - taken > untakenMax / 2) return;
@@ -75,7 +74,7 @@ export function openSession(
   return {
     receive(frame) {
       if (isTaken(frame)) return take(frame.taken);
-      // A frame without a number cannot be answered: it is dropped.
+      // A frame without an id cannot be answered, so drop it.
       if (!isFrame(frame)) return;
       void serve(frame.id, frame.call, frame.params);
     },

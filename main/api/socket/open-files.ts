@@ -1,15 +1,15 @@
-/** How many files this process may hold open for connections: the store and the team need some, too. */
+/** Works out how many file descriptors are available for client connections. */
 
-/** LevelDB keeps up to 1,000 tables open, the network 300 connections. */
+/** LevelDB keeps up to 1,000 tables open, and libp2p up to 300 connections. */
 const RESERVED = 2_048;
 
-/** Where the system has few in all, half of them. `Infinity` where it sets no limit, as on Windows. */
+/** Returns at least half of the limit, and `Infinity` if there is none, as on Windows. */
 export function filesToSpare(limit = openFilesLimit()): number {
   return Math.floor(Math.max(limit - RESERVED, limit / 2));
 }
 
 function openFilesLimit(): number {
-  // Looking up the names of open connections would take seconds.
+  // Otherwise the report resolves the host names of open connections, which takes seconds.
   Object.assign(process.report, { excludeNetwork: true });
   const report: unknown = process.report.getReport();
   const limits = partOf(partOf(report, 'userLimits'), 'open_files');

@@ -1,4 +1,7 @@
-/** The keys that one client has open. It alone hears what others type in them, and they are closed when it goes. */
+/**
+ * Tracks the keys that one client has open. The client receives typing events only for these, and they are closed when
+ * it disconnects.
+ */
 import { ALL_KEYS } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
@@ -17,14 +20,14 @@ export class OpenKeys {
     this.#call = call;
   }
 
-  /** Whether it hears of what is typed there. */
+  /** Whether the client should receive typing events for this key. */
   has({ bucket, key }: KeyName): boolean {
     for (const one of this.#windows.values())
       if (one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS)) return true;
     return false;
   }
 
-  /** Before the call is made, so that no event of then on is missed. @throws ApiError `BAD_REQUEST`. */
+  /** Records a `sayTyping` call before it runs, so that no event is missed. @throws ApiError `BAD_REQUEST`. */
   take(params: unknown): void {
     const { bucket, key, window, unsaved } = checkParams(CALLS.sayTyping.params, params);
     const id = JSON.stringify([bucket, key, window]);
@@ -33,7 +36,7 @@ export class OpenKeys {
   }
 
   close(): void {
-    // Without a team there is nobody to tell.
+    // The call fails without a team, which is harmless.
     for (const one of this.#windows.values()) this.#call('sayTyping', { ...one, unsaved: null }).catch(() => undefined);
     this.#windows.clear();
   }

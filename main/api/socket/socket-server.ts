@@ -1,4 +1,4 @@
-/** Sends what stands at the addresses of `file-links.ts`. */
+/** Serves the download links issued by `files/file-links.ts`. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { Exchange } from '../http/exchange.ts';
@@ -14,7 +14,7 @@ export function linkServer(dispatch: Dispatch): ServeLink {
     const link = more.length === 0 ? dispatch.links.find(id) : undefined;
     if (link === undefined)
       throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
-    // Opened as a page it is saved: a page of somebody else's must not stand at this member's address.
+    // Force a download: untrusted HTML must not render on this member's origin.
     exchange.response.setHeader('Content-Disposition', 'attachment');
     const found = await findVersion(
       { get: (name) => dispatch.call('get', name), history: (name) => dispatch.call('history', name) },

@@ -1,4 +1,4 @@
-/** The browser's way to the calls: a WebSocket at `/v1/socket?token=…`, JSON text frames. */
+/** The WebSocket endpoint for browsers, at `/v1/socket?token=…`. Frames are JSON text. */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
@@ -12,7 +12,7 @@ export interface SocketDoor {
 }
 
 export interface SocketDoorInit {
-  /** Looks at who asks, before anything is served. @throws ApiError when it is refused. */
+  /** Authenticates the upgrade request. @throws ApiError to reject it. */
   readonly admit: (request: IncomingMessage, query: URLSearchParams) => Admission;
   readonly onUnexpected: (error: unknown) => void;
   readonly socketsMax?: number;
@@ -21,13 +21,17 @@ export interface SocketDoorInit {
 export type Admission = Admitted | Dismissed;
 
 interface Admitted {
-  /** What this client may ask and hear. */
+  /** The calls and events available to this client. */
   readonly dispatch: SessionDispatch;
-  /** The socket is open. @param end Closes it, at once. @returns what to call when it is closed. */
+  /**
+   * Called when the socket opens.
+   * @param end Closes the socket immediately.
+   * @returns a function to call when the socket has closed.
+   */
   readonly onOpen?: (end: (reason: Dismissal) => void) => () => void;
 }
 
-/** The socket is closed with this reason as soon as it is open: a page is told no other way. */
+/** Opens the socket only to close it with this reason, because a page cannot see why a handshake failed. */
 interface Dismissed {
   readonly dismissal: Dismissal;
 }
@@ -38,12 +42,12 @@ export interface Dismissal {
   readonly words: string;
 }
 
-/** A value of 1 MiB whose every character JSON escapes, and room. */
+/** Fits a 1 MiB value in which JSON escapes every character. */
 const FRAME_BYTES_MAX = 8 * 1024 * 1024;
 const QUEUED_BYTES_MAX = 32 * 1024 * 1024;
 const SOCKETS_MAX = 64;
 const PING_MS = 30_000;
-/** Who was dismissed and does not answer is cut off. */
+/** How long a dismissed client has to complete the closing handshake. */
 const FAREWELL_MS = 500;
 
 export function createSocketDoor({ admit, onUnexpected, socketsMax = SOCKETS_MAX }: SocketDoorInit): SocketDoor {

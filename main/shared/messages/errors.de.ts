@@ -5,8 +5,10 @@ export default {
   memberErrors: {
     tooManyPhones: 'Es gibt zu viele Handys. Entfernen Sie die, die nicht mehr benutzt werden.',
     noSuchPhone: 'Dieses Handy gibt es nicht.',
-    phoneRemovalNotSaved: 'Das Handy ist entfernt, aber das konnte nicht für den nächsten Start gespeichert werden. Schaffen Sie Platz auf dem Datenträger und entfernen Sie dann ein anderes Handy oder fügen Sie eines hinzu.',
-    noNetworkForPhones: 'Dieser Computer ist in keinem Netzwerk, das ein Handy mitbenutzen kann. Verbinden Sie ihn mit dem Netzwerk des Handys.',
+    phoneRemovalNotSaved:
+      'Das Handy ist entfernt, aber das konnte nicht für den nächsten Start gespeichert werden. Schaffen Sie Platz auf dem Datenträger und entfernen Sie dann ein anderes Handy oder fügen Sie eines hinzu.',
+    noNetworkForPhones:
+      'Dieser Computer ist in keinem Netzwerk, das ein Handy mitbenutzen kann. Verbinden Sie ihn mit dem Netzwerk des Handys.',
     cannotListenForPhones: 'Unter { $host } können keine Verbindungen angenommen werden: { $why }',
     phoneRemoved: 'Dieses Handy hat keinen Zugang mehr.',
     notOnPhones: 'Das geht auf einem Handy nicht. Erledigen Sie es am Computer.',
@@ -23,21 +25,27 @@ export default {
     uploadExpired: 'Das Hochladen wurde nicht begonnen oder ist abgelaufen. Beginnen Sie von vorn.',
     diskFullDuringUpload: 'Auf diesem Gerät ist kein Platz für den Rest der Datei.',
     fileExceedsDisk: 'Die Datei braucht { $size } MiB. Auf diesem Gerät ist Platz für { $room } MiB.',
-    partLacksCopies: 'Teil { $part } von { $parts } dieser Datei hat erst { $copies } von { $needed } Kopien. Ein neuer Versuch macht dort weiter.',
+    partLacksCopies:
+      'Teil { $part } von { $parts } dieser Datei hat erst { $copies } von { $needed } Kopien. Ein neuer Versuch macht dort weiter.',
     fileTooLarge: 'Eine Datei darf höchstens { $max } Bytes (2 GiB) groß sein.',
-    fileExceedsQuota: '„{ $folder }“ darf { $max } MB an Dateien enthalten. Frei sind { $room } MB, und diese Datei hat { $size } MB.',
-    versionUnreachable: 'Kein erreichbares Gerät hat diese Version. Nicht erreichbare Geräte, die sie haben könnten: { $count }.',
+    fileExceedsQuota:
+      '„{ $folder }“ darf { $max } MB an Dateien enthalten. Frei sind { $room } MB, und diese Datei hat { $size } MB.',
+    versionUnreachable:
+      'Kein erreichbares Gerät hat diese Version. Nicht erreichbare Geräte, die sie haben könnten: { $count }.',
     partGone: 'Teil { $part } von { $parts } dieser Datei ist nicht mehr vorhanden.',
     invalidAddress: 'Das ist keine Geräteadresse. Sie sieht aus wie 192.168.1.20:4001 oder /ip4/192.168.1.20/tcp/4001.',
-    wrongCharset: 'Die Datei ist nicht durchgehend in { $charset } kodiert. Sie ist vielleicht abgeschnitten oder beschädigt.',
+    wrongCharset:
+      'Die Datei ist nicht durchgehend in { $charset } kodiert. Sie ist vielleicht abgeschnitten oder beschädigt.',
     invalidContentType: 'Ein Inhaltstyp hat 1 bis 255 druckbare ASCII-Zeichen.',
     malformedValue: 'Der Wert ist kein gültiges Unicode.',
     alreadyInTeam: 'Dieses Gerät ist bereits in einem Team.',
     nameNotSaved: 'Der Name gilt jetzt, konnte aber nicht für den nächsten Start gespeichert werden.',
     pairingWhileLeaving: 'Dieses Gerät lässt niemanden mehr herein, weil es sein Team verlässt.',
-    pairingWithoutMdns: 'Geräte in der Nähe können dieses Gerät nicht finden, weil es mit --no-mdns gestartet wurde. Verwenden Sie einen Einladungslink.',
+    pairingWithoutMdns:
+      'Geräte in der Nähe können dieses Gerät nicht finden, weil es mit --no-mdns gestartet wurde. Verwenden Sie einen Einladungslink.',
     tooManyDials: 'Gerade werden andere Adressen geprüft. Versuchen Sie es gleich noch einmal.',
-    addressNotForgotten: 'Der Datenträger nimmt keine Änderungen an. Beim nächsten Start wird die Adresse wieder versucht.',
+    addressNotForgotten:
+      'Der Datenträger nimmt keine Änderungen an. Beim nächsten Start wird die Adresse wieder versucht.',
     noSuchMember: 'Kein Mitglied des Teams hat diese Kennung.',
     malformedName: `{ $kind ->
     [bucket] Der Name des Ordners ist kein gültiges Unicode.
@@ -60,12 +68,15 @@ export default {
   }`,
     noTeam: 'Dieses Gerät ist noch in keinem Team. Gründen Sie eines oder treten Sie mit einer Einladung bei.',
     tooFewAnswers: 'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }.',
-    tooFewAnswersButStored: 'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }. Die Änderung bleibt vielleicht erhalten (gespeicherte Kopien: { $durable }).',
+    tooFewAnswersButStored:
+      'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }. Die Änderung bleibt vielleicht erhalten (gespeicherte Kopien: { $durable }).',
     partUnreachable: 'Teil { $part } von { $parts } dieser Datei kann gerade nicht geladen werden.',
-    partOnOfflineDevices: 'Teil { $part } von { $parts } dieser Datei liegt auf Geräten, die nicht erreichbar sind: { $names }.',
+    partOnOfflineDevices:
+      'Teil { $part } von { $parts } dieser Datei liegt auf Geräten, die nicht erreichbar sind: { $names }.',
     partOnNoDevice: 'Teil { $part } von { $parts } dieser Datei liegt auf keinem der erreichbaren Geräte.',
     invalidAdmission: 'Die Antwort des einladenden Geräts ist ungültig.',
-    hintsFull: 'Dieses Gerät bewahrt { $size } MiB für nicht erreichbare Geräte auf und nimmt für sie keine weiteren Änderungen anderer an. Was hier geschrieben wird, bleibt trotzdem erhalten. Es hat wieder Platz, sobald eines der Geräte zurück ist oder aus dem Team entfernt wurde.',
+    hintsFull:
+      'Dieses Gerät bewahrt { $size } MiB für nicht erreichbare Geräte auf und nimmt für sie keine weiteren Änderungen anderer an. Was hier geschrieben wird, bleibt trotzdem erhalten. Es hat wieder Platz, sobald eines der Geräte zurück ist oder aus dem Team entfernt wurde.',
     writeTooLarge: 'Das ist zu groß zum Speichern ({ $reason })',
     overloaded: 'Dieses Gerät ist gerade überlastet ({ $reason })',
     diskReadOnly: 'Der Datenträger nimmt keine Änderungen an ({ $reason })',

@@ -7,8 +7,10 @@ import { translator } from '../i18n/translator.ts';
 export const t = translator('memberErrors', {
   tooManyPhones: 'There are too many phones. Take back the keys of those that are not used.',
   noSuchPhone: 'There is no such phone.',
-  phoneRemovalNotSaved: 'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
-  noNetworkForPhones: 'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
+  phoneRemovalNotSaved:
+    'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+  noNetworkForPhones:
+    'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
   cannotListenForPhones: 'Nothing can listen at { $host }: { $why }',
   phoneRemoved: 'This phone is no longer let in.',
   notOnPhones: 'This cannot be done on a phone. Do it on the computer.',
@@ -25,9 +27,11 @@ export const t = translator('memberErrors', {
   uploadExpired: 'Nobody has begun this upload, or it has expired: begin it again.',
   diskFullDuringUpload: 'The disk of this device has no room for the rest of the file.',
   fileExceedsDisk: 'The file needs { $size } MiB. The disk of this device has room for { $room } MiB.',
-  partLacksCopies: 'Part { $part } of { $parts } of this file has { $copies } of { $needed } copies so far. Another attempt goes on from there.',
+  partLacksCopies:
+    'Part { $part } of { $parts } of this file has { $copies } of { $needed } copies so far. Another attempt goes on from there.',
   fileTooLarge: 'A file has at most { $max } bytes (2 GiB).',
-  fileExceedsQuota: '"{ $folder }" may have { $max } MB of files. There is room for { $room } MB, and this file has { $size } MB.',
+  fileExceedsQuota:
+    '"{ $folder }" may have { $max } MB of files. There is room for { $room } MB, and this file has { $size } MB.',
   versionUnreachable: 'Nobody who answered has this version. Devices that may have it did not answer: { $count }.',
   partGone: 'Part { $part } of { $parts } of this file is no longer there.',
   invalidAddress: 'This is no address of a device. It looks like 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.',
@@ -49,10 +53,12 @@ export const t = translator('memberErrors', {
   tooFewAnswers: '{ $needed } answers were needed, { $acks } came.',
   tooFewAnswersButStored: '{ $needed } answers were needed, { $acks } came; { $durable } on disk, so it may survive.',
   partUnreachable: 'Part { $part } of { $parts } of this file cannot be fetched now.',
-  partOnOfflineDevices: 'Part { $part } of { $parts } of this file is on devices that cannot be reached now: { $names }.',
+  partOnOfflineDevices:
+    'Part { $part } of { $parts } of this file is on devices that cannot be reached now: { $names }.',
   partOnNoDevice: 'Part { $part } of { $parts } of this file is on none of the devices that can be reached now.',
   invalidAdmission: 'The answer of the inviter is not sound.',
-  hintsFull: 'This device keeps { $size } MiB for devices that are away, as much as it may, and takes no more of others\' changes for them. What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.',
+  hintsFull:
+    "This device keeps { $size } MiB for devices that are away, as much as it may, and takes no more of others' changes for them. What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.",
 
   // The engine and the network give their reasons in English. Translations add a summary.
   writeTooLarge: '{ $reason }',

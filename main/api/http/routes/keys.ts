@@ -1,4 +1,4 @@
-/** Keys over HTTP: raw bytes for programs, JSON for who asks for it. */
+/** HTTP routes for single keys. Values are raw bytes unless the client asks for JSON. */
 import { VALUE_BYTES_MAX } from '../../../../p2p/bounds.ts';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ReadOutcome } from '../../../../p2p/index.ts';
@@ -20,7 +20,7 @@ import { readText } from '../../../formats/charset.ts';
 import { parseSource } from '../../../shared/merge/json-source.ts';
 
 const KEY = '/v1/buckets/:bucket/keys/:key';
-/** For the bytes of a file, which are not looked at: no UTF-8, so that no charset is claimed for them. */
+/** Stands in for a streamed body when choosing its content type. It is invalid UTF-8, so no charset is added. */
 const UNSEEN = Uint8Array.of(0xff);
 
 export function keyRoutes(dispatch: Dispatch): readonly Route[] {
@@ -44,7 +44,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         const { upload, ...write } = pick(query, { ...WRITE_QUERY, upload: 'text' });
         const options = { ...args, ...write, ...headersOf(request) };
         const said = request.headers['content-type'];
-        // Before the body: what is refused then is read to its end.
+        // Validate before reading the body, so that a rejected request is still drained.
         if (said !== undefined) toContentType(said);
         const body = await readStart(request, VALUE_BYTES_MAX);
         const isValue = Buffer.isBuffer(body) && request.headers['content-range'] === undefined;
@@ -103,7 +103,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
   ];
 }
 
-/** An empty header is not an absent one: no context would turn a replace into a blind write. */
+/** Empty headers are rejected, because a missing context would turn a replacement into a blind write. */
 function headersOf({ headers }: IncomingMessage): { readonly context?: string; readonly writeId?: string } {
   const [context, writeId] = [headers['x-causal-context'], headers['idempotency-key']];
   return {
@@ -134,7 +134,7 @@ function sendWritten(response: ServerResponse, result: WriteResult): void {
   sendWhole(response, hereOnly ? 202 : 200, headers, JSON.stringify(body));
 }
 
-/** Nearly every `GET`: one value, all of it, as it is stored. False: nothing was sent, and `sendRead` answers it. */
+/** The fast path for a plain `GET` of a single value. Returns false, having sent nothing, if `sendRead` is needed. */
 function sendPlain(
   { request: { headers }, response, method }: Exchange,
   { context, siblings, isMaybeStale, away }: ReadOutcome,
@@ -164,7 +164,7 @@ function sendPlain(
   return true;
 }
 
-/** @param facts Of a key that was deleted, the context with which it can be written anew. */
+/** @param facts For a deleted key, the context needed to write it again. */
 function notFound(
   response: ServerResponse,
   { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>,
@@ -190,7 +190,7 @@ async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileT
   else await transfers.send(exchange, first);
 }
 
-/** Of a type that the client does not want. */
+/** Matches `q=0`, which marks a media type as unacceptable. */
 const REFUSED = /;\s*q=0(?:\.0*)?\s*$/i;
 
 function wantsJson(accept = ''): boolean {

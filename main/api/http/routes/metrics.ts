@@ -1,4 +1,4 @@
-/** The metrics page, for Prometheus and those who read its text format. */
+/** Serves metrics in the Prometheus text format. */
 import type { Backend } from '../../dispatch.ts';
 import { sendBytes } from '../exchange.ts';
 import type { Route } from '../router.ts';

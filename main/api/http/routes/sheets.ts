@@ -1,4 +1,4 @@
-/** Spreadsheets over HTTP: a bucket's records in and out as a table. */
+/** HTTP routes that import and export a bucket as a spreadsheet. */
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale } from '../../../engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -8,7 +8,7 @@ import { toBucket } from '../../../formats/names.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
 
-/** Loaded when it is first asked for: a member starts without it. */
+/** Loaded on first use to keep startup fast. */
 const sheets = () => import('../../../sheets/index.ts');
 
 export function sheetRoutes(dispatch: Dispatch): readonly Route[] {

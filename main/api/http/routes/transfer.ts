@@ -11,9 +11,9 @@ import { exportLines } from '../../../backup/transfer-export.ts';
 import { importLines } from '../../../backup/transfer-import.ts';
 import type { Watchers } from '../watch.ts';
 
-/** Exports and imports at once: an import may hold a line of 136 MiB. */
+/** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
 const TRANSFERS_MAX = 4;
-/** Known only once all files were looked at. */
+/** Sent as a trailer, because the count is known only at the end. */
 const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly Route[] {
