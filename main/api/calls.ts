@@ -36,6 +36,7 @@ const DECLARED = {
 /** If a call is in the contract but no feature declares it, the compiler names the missing property here. */
 type SchemaOf<Name extends CallName> = Pick<typeof DECLARED, CallName>[Name]['params'];
 
+
 export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf<Name>> } = DECLARED;
 
 export function isCallName(name: unknown): name is CallName {

@@ -1,6 +1,5 @@
 /** `ringleaf COMMAND …`: runs one command and ends with its exit code. */
 import { readFileSync } from 'node:fs';
-import { commandFirst } from './command-first.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { closestCommand, helpOf, helpTopic, optionsOf, OVERVIEW, usageOf, wordsMax, type CommandName } from './help.ts';
 import type { Invocation } from './invocation.ts';
@@ -145,4 +144,17 @@ function withOption(message: string, given: readonly string[]): string {
     const option = `--${HEADERS[parameter] ?? parameter.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
     return given.some((word) => word === option || word.startsWith(`${option}=`)) ? option : parameter;
   });
+}
+
+/** Moves leading global options after the command's name, as in `ringleaf --data-dir D get notes lamp`. */
+function commandFirst(argv: readonly string[]): readonly string[] {
+  let at = 0;
+  while (at < argv.length) {
+    const word = argv[at] ?? '';
+    if (word === '--json' || word.startsWith('--data-dir=')) at += 1;
+    else if (word === '--data-dir') at += 2;
+    else break;
+  }
+  const [name, ...rest] = argv.slice(at);
+  return name === undefined ? [] : [name, ...argv.slice(0, at), ...rest];
 }

@@ -6,6 +6,7 @@ export interface FileCalls {
   folderFiles: (params: { readonly bucket: string }) => FolderFiles;
   /** Sets a bucket's quota for files. */
   limitFiles: (params: { readonly bucket: string; readonly bytesMax: number | null }) => FolderFiles;
+  /** Starts or resumes the upload `uploadId` for this key. */
   beginFile: (params: KeyName & { readonly uploadId: string; readonly size: number }) => FileBegun;
   /** Uploads one part. Parts may be sent concurrently and in any order. */
   putPart: (

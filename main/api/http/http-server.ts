@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Backend, Dispatch } from '../dispatch.ts';
-import { parseTarget, sendJson, type Exchange } from './exchange.ts';
+import { parseTarget, sendBytes, sendJson, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from '../../files/file-links.ts';
@@ -13,7 +13,6 @@ import { linkServer, type ServeLink } from '../socket/socket-server.ts';
 import { filesToSpare } from '../socket/open-files.ts';
 import { route, type RouteTable, tableOf } from './router.ts';
 import { keyRoutes } from './routes/keys.ts';
-import { metricsRoutes } from './routes/metrics.ts';
 import { callRoutes } from './routes/calls.ts';
 import { sheetRoutes } from './routes/sheets.ts';
 import { transferRoutes } from './routes/transfer.ts';
@@ -72,7 +71,7 @@ export async function startHttp({
         ...callRoutes(dispatch),
         ...transferRoutes(dispatch, watchers),
         ...sheetRoutes(dispatch),
-        ...metricsRoutes(backend),
+        { method: 'GET', path: '/metrics', handle: ({ response }) => sendMetrics(response, backend) },
       ]);
       const serveLink = linkServer(dispatch);
       return {
@@ -129,4 +128,8 @@ function sendHealth(response: ServerResponse, backend: HttpInit['backend']): voi
     sendJson(response, 503, { status: 'removed', message: `removed from the team${by === '' ? '' : ` by ${by}`}` });
   } else if (backend.engine()?.condition().quarantine === undefined) sendJson(response, 200, { status: 'serving' });
   else sendJson(response, 503, { status: 'quarantined' });
+}
+
+async function sendMetrics(response: ServerResponse, { metrics }: HttpInit['backend']): Promise<void> {
+  sendBytes(response, 200, metrics.contentType, Buffer.from(await metrics.text()));
 }

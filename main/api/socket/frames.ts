@@ -4,11 +4,12 @@
  * A MessagePort has no backpressure, so the client reports how many events it has processed. Once it is `untakenMax`
  * events behind, further events are dropped. When it catches up, it receives one `missed` event and reloads.
  */
+import { ALL_KEYS } from '../../../p2p/index.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
-import type { ApiEvent, ServerFrame } from '../../contract/index.ts';
+import type { ApiEvent, KeyName, ServerFrame } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
-import { OpenKeys } from './open-keys.ts';
-import { isCallName } from '../calls.ts';
+import { checkParams } from '../../formats/schemas.ts';
+import { CALLS, isCallName } from '../calls.ts';
 
 export interface FrameSession {
   /** Handles a parsed but unvalidated frame. Never throws. */
@@ -92,4 +93,42 @@ function isTaken(frame: unknown): frame is { readonly taken: number } {
 
 function isFrame(frame: unknown): frame is { readonly id: number; readonly call?: unknown; readonly params?: unknown } {
   return typeof frame === 'object' && frame !== null && 'id' in frame && Number.isSafeInteger(frame.id);
+}
+
+interface OpenKey extends KeyName {
+  readonly window: string;
+}
+
+/**
+ * Tracks the keys that one client has open. The client receives typing events only for these, and they are closed when
+ * it disconnects.
+ */
+class OpenKeys {
+  readonly #call: Dispatch['call'];
+  readonly #windows = new Map<string, OpenKey>();
+
+  constructor({ call }: Pick<Dispatch, 'call'>) {
+    this.#call = call;
+  }
+
+  /** Whether the client should receive typing events for this key. */
+  has({ bucket, key }: KeyName): boolean {
+    for (const one of this.#windows.values())
+      if (one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS)) return true;
+    return false;
+  }
+
+  /** Records a `sayTyping` call before it runs, so that no event is missed. @throws ApiError `BAD_REQUEST`. */
+  take(params: unknown): void {
+    const { bucket, key, window, unsaved } = checkParams(CALLS.sayTyping.params, params);
+    const id = JSON.stringify([bucket, key, window]);
+    if (unsaved === null) this.#windows.delete(id);
+    else this.#windows.set(id, { bucket, key, window });
+  }
+
+  close(): void {
+    // The call fails without a team, which is harmless.
+    for (const one of this.#windows.values()) this.#call('sayTyping', { ...one, unsaved: null }).catch(() => undefined);
+    this.#windows.clear();
+  }
 }

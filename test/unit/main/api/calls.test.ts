@@ -1,4 +1,4 @@
-/** Names of people's things at the doors: bounded in bytes, as those who read them are. */
+/** Parameter validation. Display names have the same byte limits as their decoders. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -23,14 +23,14 @@ test('WR-10 a team’s name has 1 to 128 bytes', () => {
   assert.deepEqual(checkParams(CALLS.createTeam.params, { name: ` ${CJK.slice(1)}` }), { name: CJK.slice(1) });
 });
 
-test('WR-10 a team with an unreadable charter is not made', async () => {
+test('WR-10 a team with unreadable credentials is not created', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-params-'));
   const options = parseStartOptions(
     ['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', 'x'],
     {},
   );
   const log = (): void => undefined;
-  // A charter as an encoder without bounds would write it: its name is longer than its reader takes.
+  // Simulates credentials that their own decoder rejects, as an encoder without limits could write them.
   const careless = { ...realParts, readCharter: () => undefined };
   const asking = { passphrase: () => Promise.reject(new Error('asked')), keychain: undefined };
   const member = await startMember(options, log, asking, careless);
@@ -45,7 +45,7 @@ test('WR-10 a team with an unreadable charter is not made', async () => {
   await rm(dir, { recursive: true });
 });
 
-test('WR-10 the id of a team follows from its charter', () => {
+test('WR-10 founding a team rejects a name that is too long', () => {
   assert.throws(() => foundTeam({ name: CJK, partitions: 8, founder: 'ada', nonce: new Uint8Array(16) }), RangeError);
 });
 
@@ -76,7 +76,7 @@ test('CL-178 a message about a header names it', () => {
   assert.throws(() => checkContext(''), { code: 'BAD_REQUEST', message: 'X-Causal-Context: not a context' });
 });
 
-test('CL-178 a message about a parameter says what would be right', () => {
+test('CL-178 a validation error says what the parameter should be', () => {
   const wrong = [
     [CALLS.keys.params, { bucket: 'b', limit: 5_000 }, 'limit: at most 1,000'],
     [CALLS.keys.params, { bucket: 'b', limit: 0 }, 'limit: at least 1'],

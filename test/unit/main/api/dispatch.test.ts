@@ -8,7 +8,7 @@ import { ActivityLog } from '../../../../main/status/activity.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { StoreReadOnlyError, type Command, type Notice, type Outcome } from '../../../../p2p/index.ts';
 
-/** A member whose core answers as told and remembers what it was asked. */
+/** A member whose engine returns the given outcomes and records its commands. */
 function fakeMember(answer: (command: Command) => Outcome) {
   const asked: Command[] = [];
   const handlers = new Set<() => void>();
@@ -68,7 +68,7 @@ test('a put becomes a command with NFC names and bytes', async () => {
   assert.equal('encoding' in command, false);
 });
 
-test('CV-11 only valid write ids reach the core, from every door', async () => {
+test('CV-11 only valid write ids reach the engine', async () => {
   const { dispatch, asked } = fakeMember(() => written);
   const put = { bucket: 'b', key: 'k', value: 'v', encoding: 'utf8', contentType: 't/x' };
   await dispatch.call('put', { ...put, writeId: 'w-1_A' });
@@ -81,7 +81,7 @@ test('CV-11 only valid write ids reach the core, from every door', async () => {
     await assert.rejects(dispatch.call('put', { ...put, writeId }), { code: 'BAD_REQUEST' });
 });
 
-test('a blind delete is refused before the core', async () => {
+test('a delete without a context never reaches the engine', async () => {
   const { dispatch, asked } = fakeMember(() => written);
   await assert.rejects(dispatch.call('delete', { bucket: 'b', key: 'k' }), { code: 'CONTEXT_REQUIRED' });
   assert.equal(asked.length, 0);
@@ -106,7 +106,7 @@ test('unknown fields, wrong types and hostile shapes are bad requests', async ()
   assert.equal(asked.length, 0);
 });
 
-test('CQ-160 a list is read on past pages of deleted keys', async () => {
+test('CQ-160 a listing skips pages that hold only deleted keys', async () => {
   const row = {
     key: 'z',
     live: 1,
@@ -143,21 +143,21 @@ test('CQ-160 a list is read on past pages of deleted keys', async () => {
   assert.equal(asked.length, 7);
 });
 
-test('refusals of the core keep their code and numbers', async () => {
+test('engine refusals keep their code and counts', async () => {
   const { dispatch } = fakeMember(() => ({ kind: 'unreachable', needed: 2, acks: 1, durable: 1 }));
   const error: unknown = await dispatch.call('get', { bucket: 'b', key: 'k' }).catch((thrown: unknown) => thrown);
   const { code, needed, acks, durable } = errorBody(error);
   assert.deepEqual({ code, needed, acks, durable }, { code: 'QUORUM_UNREACHABLE', needed: 2, acks: 1, durable: 1 });
 });
 
-test('without a team everything about data is NO_TEAM', async () => {
+test('data calls fail with NO_TEAM without a team', async () => {
   const member = fakeMember(() => written);
   member.state.inTeam = false;
   for (const call of ['members', 'ring', 'buckets'] as const)
     await assert.rejects(member.dispatch.call(call, {}), { code: 'NO_TEAM' });
 });
 
-test('a watcher from before the team hears what follows', () => {
+test('a subscriber from before joining receives later events', () => {
   const member = fakeMember(() => written);
   member.state.inTeam = false;
   const events: ApiEvent[] = [];
@@ -174,7 +174,7 @@ test('a watcher from before the team hears what follows', () => {
   assert.deepEqual([member.handlers.size, member.listeners.size], [0, 0]);
 });
 
-test('activity is asked for by revision, and watchers hear news', async () => {
+test('activity is paged by revision, and subscribers are notified', async () => {
   const { dispatch, activity, state } = fakeMember(() => written);
   const events: ApiEvent[] = [];
   const stop = dispatch.onEvent((event) => events.push(event));
@@ -194,7 +194,7 @@ test('activity is asked for by revision, and watchers hear news', async () => {
   await assert.rejects(dispatch.call('activity', {}), { code: 'NO_TEAM' });
 });
 
-test('an unexpected failure stays inside; bad frames are dropped', async () => {
+test('unexpected errors are not leaked, and bad frames are dropped', async () => {
   const { dispatch } = fakeMember(() => {
     throw new Error('secret /path');
   });
@@ -230,7 +230,7 @@ test('CQ-7 names of writers are looked up one by one', async () => {
     needed: 1,
     acks: 1,
   } as unknown as Outcome;
-  // The engine of this member has no list of members to go through.
+  // The fake engine has no `members()`, so scanning the list would throw.
   const { dispatch } = fakeMember(() => read);
   const { siblings } = await dispatch.call('get', { bucket: 'b', key: 'k' });
   assert.deepEqual(
@@ -242,7 +242,7 @@ test('CQ-7 names of writers are looked up one by one', async () => {
   );
 });
 
-test('LV-42 a client hears typing only in its open keys', async () => {
+test('LV-42 a client receives typing events only for its open keys', async () => {
   const { dispatch, asked, listeners } = fakeMember(() => ({ kind: 'typing', windows: [] }));
   const sent: ServerFrame[] = [];
   const session = openSession(
@@ -306,7 +306,7 @@ test('LV-41 too large or disordered typing is refused', async () => {
   }
 });
 
-test('ST-5 a call whose file or row the disk refuses says so', async () => {
+test('ST-5 a disk write error becomes STORE_READ_ONLY', async () => {
   const failures: readonly Error[] = [
     new StoreReadOnlyError('the disk refuses writes: full'),
     Object.assign(new Error('no space left on device'), { code: 'ENOSPC' }),

@@ -1,4 +1,4 @@
-/** Exports and imports in pieces, as a window asks for them. */
+/** Chunked exports and imports, as a window runs them. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'node:test';
@@ -66,7 +66,7 @@ async function feedAll(calls: TransferCalls, transferId: string, pieces: readonl
   return part;
 }
 
-test('WN-30 an export’s pieces join to the file', async () => {
+test('WN-30 an export’s chunks concatenate to the whole file', async () => {
   for (const before of ['', 'x']) {
     const values = new Map([
       ['a', before + '🍃'.repeat(300_000)],
@@ -96,7 +96,7 @@ test('WN-30 an export that fails says why and ends', async () => {
   await assert.rejects(async () => calls.nextExport({ transferId }), { code: 'NOT_FOUND' });
 });
 
-test('WN-30 an import in pieces counts like a whole one', async () => {
+test('WN-30 a chunked import reports the same as a streamed one', async () => {
   const file = Buffer.from(Array.from({ length: 200 }, (_, index) => lineOf(`k${index}`, '🍃')).join('') + 'no json\n');
   for (const size of [1_000, 101, file.length]) {
     const { engine, keys } = taking();
@@ -150,7 +150,7 @@ test('WN-31 a stopped import reports its writes and takes no more', async () => 
   await assert.rejects(async () => calls.feedImport({ transferId }), { code: 'NOT_FOUND' });
 });
 
-test('WN-30 few transfers run at once, and lost pages free theirs', async (t) => {
+test('WN-30 concurrent transfers are limited, and idle ones expire', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const calls = transferCalls(() => taking().engine);
   const start = async (): Promise<unknown> => calls.startImport({ dryRun: true });

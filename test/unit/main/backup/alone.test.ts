@@ -1,4 +1,4 @@
-/** What a window moves in and out while its device is the only one that is there. */
+/** Imports and exports from a window while all other devices are offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyLine } from '../../../../main/backup/backup-line.ts';
@@ -21,7 +21,9 @@ const sibling = (value: string): BackupSibling => ({
   seen: '',
 });
 
-/** Has these records, and answers no question that needs the others. Keys that begin with `far` are on those alone. */
+/**
+ * Holds these records and fails any command that needs a quorum. Keys starting with `far` exist only on other devices.
+ */
 class Laptop {
   readonly records = new Map<string, string>([['lamp', '{"Room":"B12"}']]);
   readonly engine = {
@@ -95,7 +97,7 @@ class Laptop {
   }
 }
 
-test('BK-17 a window imports alone, and names what it cannot', async () => {
+test('BK-17 an offline import writes what it can and reports the rest', async () => {
   const laptop = new Laptop();
   const calls = transferCalls(() => laptop.engine);
   const { transferId } = await calls.startImport({ dryRun: false });
@@ -117,7 +119,7 @@ test('BK-17 a window imports alone, and names what it cannot', async () => {
   );
 });
 
-test('SH-12 a window saves a table alone, and says what it may lack', async () => {
+test('SH-12 an offline table export warns that it may be incomplete', async () => {
   const { engine } = new Laptop();
   await assert.rejects(exportTable(engine, 'b'), { code: 'QUORUM_UNREACHABLE' }, 'a program decides for itself');
   const calls = transferCalls(() => engine);
@@ -134,7 +136,7 @@ test('SH-12 a window saves a table alone, and says what it may lack', async () =
   );
 });
 
-test('TS-123 a folder that is partly elsewhere goes back as far as it is here', async () => {
+test('TS-123 an offline restore covers the locally stored keys', async () => {
   const { engine } = new Laptop();
   assert.deepEqual(await restorePart(engine, { bucket: 'b', at: 10, dryRun: true }), {
     changed: [],

@@ -1,4 +1,4 @@
-/** Writes the content of a backup over what is there now. */
+/** Overwriting current values with a backup. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyLine } from '../../../../main/backup/backup-line.ts';
@@ -6,7 +6,7 @@ import { importLines } from '../../../../main/backup/transfer-import.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { BackupSibling, Command, Outcome } from '../../../../p2p/index.ts';
 
-/** Keys with their values; all writes of the backup are known and replaced. A context is the values that it covers. */
+/** A fake team in which every write of the backup has been replaced. A context lists the values that it covers. */
 class Team {
   readonly keys = new Map<string, readonly (string | undefined)[]>();
   writes = 0;

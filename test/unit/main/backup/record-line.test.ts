@@ -1,4 +1,4 @@
-/** Lines that people write by hand, and files in the encodings in which they save them. */
+/** Hand-written import lines, and the encodings that people save them in. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ImportReport } from '../../../../main/contract/index.ts';
@@ -18,7 +18,7 @@ const copy = (value: string | undefined) => ({
   seen: '',
 });
 
-/** A key that holds these values now and held others before; remembers what was written. */
+/** A fake key with these current and earlier values, which records its writes. */
 function holding(
   now: readonly (string | undefined)[],
   before: readonly string[] = [],
@@ -79,7 +79,7 @@ test('BK-160 a line with a value alone is a new write', async () => {
   assert.deepEqual([told(await imported(looked, LAMP, { dryRun: true })), looked.puts.length], [[1, 0, 0, 0], 0]);
 });
 
-test('BK-161 a new write stands beside what is there, once', async () => {
+test('BK-161 a new value becomes a sibling, only once', async () => {
   assert.deepEqual(told(await imported(holding(['Lamp']), LAMP)), [0, 1, 0, 0]);
   assert.deepEqual(told(await imported(holding(['Desk'], ['Lamp']), LAMP)), [0, 0, 1, 0]);
   const other = holding(['Desk']);
@@ -92,7 +92,7 @@ test('BK-161 a new write stands beside what is there, once', async () => {
   );
 });
 
-test('BK-162 a value that is no text keeps its JSON spelling', async () => {
+test('BK-162 a non-string value keeps its JSON spelling', async () => {
   const spelled = '{ "price": 1.50, "id": 12345678901234567890, "of": {"a":[[{}]], "value": "}\\"," } }';
   const line = `{"value": 1, "bucket":"b","key":"k.txt", "value" : ${spelled} }`;
   const team = holding([]);

@@ -23,7 +23,7 @@ function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Eng
   return { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
 }
 
-/** Of an import alone: it cannot tell which keys are new. */
+/** An engine whose listings fail, so that the import cannot tell which keys are new. */
 function unlisted(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
   return engineOf((command) => (command.kind === 'list' ? { kind: 'overloaded', message: '' } : answer(command)));
 }
@@ -51,7 +51,7 @@ const entry = (key: string, live = 1): IndexEntry => ({
   hash: new Uint8Array(8),
 });
 
-/** A team with these keys, two a page. */
+/** A team with these keys, two per page. */
 function holding(keys: readonly string[], change: (command: Command) => Outcome | undefined = () => undefined): Engine {
   return engineOf((command) => {
     const changed = change(command);
@@ -107,7 +107,7 @@ test('BK-8 an export has all keys in order, and all settings', async () => {
   assert.deepEqual(lines[5].settings, SETTINGS);
 });
 
-test('BK-8 an export breaks off at what cannot be reached', async () => {
+test('BK-8 an export fails at an unreachable key', async () => {
   const refused: Outcome = { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
   const broken: ((command: Command) => Outcome | undefined)[] = [
     (command) => (command.kind === 'export' && command.key === 'c' ? refused : undefined),
@@ -119,7 +119,7 @@ test('BK-8 an export breaks off at what cannot be reached', async () => {
     await assert.rejects(exported(holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
 });
 
-test('BK-100 an export breaks off where a list may lack keys', async () => {
+test('BK-100 an export fails if a listing may be incomplete', async () => {
   const short = (command: Command): Outcome | undefined =>
     command.kind === 'list'
       ? { kind: 'listed', entries: [], next: undefined, partial: [], isMaybeStale: true }
@@ -169,7 +169,7 @@ test('BK-102 on request an export has what can be reached', async () => {
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
-test('BK-102 a backup has the names of files whose contents are out of reach', async () => {
+test('BK-102 a backup lists files whose parts are unreachable', async () => {
   const manifest = {
     id: 'A'.repeat(22),
     size: 10,
@@ -194,7 +194,7 @@ test('BK-102 a backup has the names of files whose contents are out of reach', a
   assert.deepEqual(lines, [['key', true]]);
 });
 
-test('BK-103 an export ends when it can no longer say what it may lack', async () => {
+test('BK-103 an export fails if devices go offline after it started', async () => {
   let lists = 0;
   const leaving = (command: Command): Outcome | undefined => {
     if (command.kind !== 'list') return undefined;
@@ -267,7 +267,7 @@ test('BK-2 a line keeps bytes, types, times and ids', () => {
   });
 });
 
-test('LV-27 an export says who merges, in a compatible way', () => {
+test('LV-27 the merging setting is exported backward-compatibly', () => {
   const line = settingsLine('b', { ...SETTINGS, merging: 'auto' });
   assert.deepEqual([JSON.parse(line).settings, JSON.parse(line).merging], [SETTINGS, 'auto']);
   const command = importCommand({ number: 1, bytes: Buffer.from(line) }, false);
@@ -339,7 +339,7 @@ test('BK-11 lines of another shape fail, each on its own', async () => {
   );
 });
 
-test('lines of one key go in turn, others together', async () => {
+test('lines for one key run in order, other lines concurrently', async () => {
   const underWay = new Set<string>();
   let most = 0;
   const engine = unlisted(async (command) => {
@@ -365,7 +365,7 @@ test('lines of one key go in turn, others together', async () => {
   assert.ok(most >= 16 && most <= 64, String(most));
 });
 
-test('a core that is full is asked again', async () => {
+test('commands are retried while the engine is overloaded', async () => {
   let times = 0;
   const engine = unlisted(() => {
     times += 1;
@@ -427,7 +427,7 @@ test('BK-10 refused lines are reported, at most 100', async () => {
   );
 });
 
-test('BK-16 imports at once leave people their requests', async () => {
+test('BK-16 concurrent imports leave capacity for interactive requests', async () => {
   let [underWay, most] = [0, 0];
   const engine = unlisted(async () => {
     most = Math.max(most, (underWay += 1));

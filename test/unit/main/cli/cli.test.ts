@@ -1,4 +1,4 @@
-/** The command line as a process, without a member and with a pretended one. */
+/** Runs the command line as a process, without a member and with a fake one. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -16,10 +16,10 @@ import { show, showName, table } from '../../../../main/cli/table.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { CLI, run, withMember } from './pretended-member.ts';
 
-/** More than a value may have, and than the way to the member holds. */
+/** Larger than the value limit and the socket's buffers. */
 const BYTES = 16 * 1024 * 1024;
 
-test('bad use is 1, nobody there is 5', async () => {
+test('wrong usage exits with 1, a missing member with 5', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
   assert.equal((await run(dir, 'fly')).code, 1);
   assert.equal((await run(dir)).code, 1);
@@ -98,7 +98,7 @@ test('CL-181 a dry run of a command without one does nothing', async () => {
   );
 });
 
-test('CL-187 of a word and an option that say two things, one is named and left out', async () => {
+test('CL-187 a conflicting argument and option cause a warning', async () => {
   const asked: string[] = [];
   await withMember(
     ({ url = '' }, response) => {
@@ -127,7 +127,7 @@ test('CL-187 of a word and an option that say two things, one is named and left 
   );
 });
 
-test('CL-182 options of every command may stand before it', async () => {
+test('CL-182 global options may precede the command', async () => {
   await withMember(
     (_, response) => response.end('{"buckets":["desk"]}'),
     async (dir) => {
@@ -141,7 +141,7 @@ test('CL-182 options of every command may stand before it', async () => {
   );
 });
 
-test('CL-179 an empty answer about a bucket that is not there says so', async () => {
+test('CL-179 an empty result warns if the bucket does not exist', async () => {
   await withMember(
     ({ url }, response) => {
       if (url === '/v1/buckets') response.end(JSON.stringify({ buckets: ['notes', 'stock'] }));
@@ -159,7 +159,7 @@ test('CL-179 an empty answer about a bucket that is not there says so', async ()
   );
 });
 
-test('CL-179 a bucket that absent devices may have is not denied', async () => {
+test('CL-179 no such warning if offline devices may have the bucket', async () => {
   await withMember(
     ({ url }, response) => {
       response.end(
@@ -220,7 +220,7 @@ test('QP-101 possibly stale output is marked on stderr', async () => {
   }
 });
 
-test('QP-104 BK-102 devices that are missed are named on stderr', async () => {
+test('QP-104 BK-102 offline devices are named on stderr', async () => {
   const answer: RequestListener = ({ url }, response) => {
     if (url === '/v1/members') response.end(JSON.stringify([{ memberId: 'm2', name: 'Attic' }]));
     else if (url === '/v1/export?reachable=true') {
@@ -306,7 +306,7 @@ test('CL-174 a file that changes while it is sent is not stored', async () => {
   assert.deepEqual(taken, [false]);
 });
 
-test('TS-129 restore does not deny a version that silent replicas may have', async () => {
+test('TS-129 restore does not report a version missing while replicas are silent', async () => {
   const body = { context: 'ctx', versions: [], replies: [], partial: { silent: ['ben'], cut: false } };
   await withMember(
     (_, response) => response.end(JSON.stringify(body)),
@@ -318,7 +318,7 @@ test('TS-129 restore does not deny a version that silent replicas may have', asy
   );
 });
 
-test('siblings are 3 and all printed; keys travel encoded', async () => {
+test('siblings are all printed with exit code 3, and keys are encoded', async () => {
   const sibling = {
     value: 'x',
     encoding: 'utf8',
@@ -420,7 +420,7 @@ test('SH-9 a bucket is imported and exported as a spreadsheet', async () => {
   );
 });
 
-test('an export that breaks off is no export', async () => {
+test('an interrupted export fails', async () => {
   await withMember(
     (_, response) => {
       response.writeHead(200).write('{"bucket":"b"}\n');
@@ -433,12 +433,12 @@ test('an export that breaks off is no export', async () => {
   );
 });
 
-test('tables line up and obey nobody', () => {
+test('tables are aligned and contain no control characters', () => {
   assert.equal(table(['a', 'bb'], [['xxx', 1]]), 'a    bb\nxxx  1\n');
   assert.equal(show('a\u001b\u202eb'), 'a\ufffd\ufffdb');
 });
 
-test('the doctor’s output holds nothing that a terminal obeys', async () => {
+test('the doctor’s output contains no control characters', async () => {
   const hostile = 'Ada\u001b[2J\u202e';
   const finding = {
     id: 'clock-off',
@@ -541,7 +541,7 @@ test('MB-36 names of device and person are shown and set', async () => {
   ]);
 });
 
-test('CL-176 a device is let in after a typed yes, and the door closed', async () => {
+test('CL-176 admit lets a device in after a yes, then stops pairing', async () => {
   const asking = { memberId: 'm2', name: 'Hall\u001b', person: 'Ben', words: ['apple', 'river'] };
   const asked: string[] = [];
   const answer: RequestListener = (request, response) => {
@@ -577,7 +577,7 @@ test('CL-176 a device is let in after a typed yes, and the door closed', async (
   });
 });
 
-test('CL-176 near lists neighbours, and asks one that is alone', async () => {
+test('CL-176 near lists neighbours, and pairs with a unique match', async () => {
   const neighbours = [
     { id: 'm1', team: 'Orchard', person: 'Anna' },
     { id: 'm3', team: 'Orchard', person: null },
@@ -599,7 +599,7 @@ test('CL-176 near lists neighbours, and asks one that is alone', async () => {
   });
 });
 
-/** Answers every write, and remembers it. */
+/** Accepts and records every write. */
 function keeping(): { readonly answer: RequestListener; readonly puts: unknown[] } {
   const puts: unknown[] = [];
   const answer: RequestListener = (request, response) => {
@@ -686,7 +686,7 @@ test('CL-185 a command with a word too many does nothing', async () => {
   assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May']);
 });
 
-test('CL-187 an option that a command lacks is named, and the rest done', async () => {
+test('CL-187 an inapplicable option causes a warning and is ignored', async () => {
   await withMember(
     (_, response) => response.end('{"context":"c","siblings":[]}'),
     async (dir) => {
@@ -707,7 +707,7 @@ test('CL-187 an option that a command lacks is named, and the rest done', async 
   );
 });
 
-test('CL-188 a write that is tried again under its id is one write', async () => {
+test('CL-188 a retry with the same write id is one write', async () => {
   const ids: unknown[] = [];
   await withMember(
     ({ headers }, response) => {
@@ -728,7 +728,7 @@ test('CL-188 a write that is tried again under its id is one write', async () =>
   );
 });
 
-test('CL-165 the ending of a name says the type', async () => {
+test('CL-165 the file extension determines the content type', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     const file = join(dir, 'scope.json');
@@ -766,7 +766,7 @@ test('CL-165 the ending of a name says the type', async () => {
   ]);
 });
 
-test('CL-165 a large text claims no charset for what was not seen', async () => {
+test('CL-165 a large text gets no charset', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     for (const name of ['customers.csv', 'customers']) {
@@ -863,7 +863,7 @@ test('CL-168 a member that stops midway says how to finish importing', async () 
   );
 });
 
-test('CL-169 a list for people is not cut off', async () => {
+test('CL-169 a human-readable list fills its page', async () => {
   const asked: (string | undefined)[] = [];
   const row = (key: string) => ({ key, siblings: 1, contentType: 't', size: 1, writtenAt: 'now' });
   const pages = [

@@ -7,11 +7,11 @@ import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { saveTo } from '../../../../main/cli/files.ts';
 
-test('CL-167 of two exports into one file at once, one is there whole', async () => {
+test('CL-167 concurrent exports to one file leave one complete export', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-files-'));
   const file = join(dir, 'backup.jsonl');
   let running = 0;
-  /** Each goes on only while the other one is writing, too. */
+  /** Each export waits until the other is also writing. */
   async function* lines(who: string, count: number): AsyncGenerator<Buffer> {
     running += 1;
     while (running < 2) await turn();

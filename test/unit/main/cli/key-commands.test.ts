@@ -19,7 +19,7 @@ const sibling = (dot: string, value: string, more: object = {}) => ({
   ...more,
 });
 
-/** Answers reads as told, and remembers what is written with which context and type. */
+/** Returns the given siblings and versions, and records each write's context and type. */
 function keyWith(
   siblings: readonly object[],
   versions: readonly object[] = [],
@@ -90,7 +90,7 @@ test('CL-187 a command that writes no record goes on without --context', async (
   });
 });
 
-test('CL-187 restore names options that are for its other kind, and goes on', async () => {
+test('CL-187 restore warns of options that belong to its other mode', async () => {
   await withMember(
     (request, response) => {
       response.end(
@@ -122,7 +122,7 @@ test('CL-187 restore names options that are for its other kind, and goes on', as
   });
 });
 
-test('CL-178 get says that several values are in no file', async () => {
+test('CL-178 get does not write siblings to a file, and says so', async () => {
   const { answer } = keyWith([sibling('a:1', 'A'), sibling('b:1', 'B')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--file', 'lamp.txt');
@@ -158,7 +158,7 @@ test('CL-191 a new value has the type of the file that it replaces', async () =>
   );
 });
 
-test('CL-195 a file that stays under another type is the same file', async () => {
+test('CL-195 changing a file’s type keeps its parts', async () => {
   const photo = {
     id: 'q-kuQnI0u-pMEqc2NJMA0w',
     size: 9,
@@ -187,7 +187,7 @@ test('CL-195 a file that stays under another type is the same file', async () =>
   );
 });
 
-test('CL-174 the bytes of a file are asked for as its version was', async () => {
+test('CL-174 a download uses the same read options as its lookup', async () => {
   const asked: string[] = [];
   const version = sibling('a:1', '', { file: { size: 5, contentType: 'image/png' } });
   const answer: RequestListener = ({ url = '', headers: { accept } }, response) => {

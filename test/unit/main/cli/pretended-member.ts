@@ -1,4 +1,4 @@
-/** The command line as a process, beside a member that is only pretended. */
+/** Runs the command line as a process against a fake member. */
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type RequestListener } from 'node:http';

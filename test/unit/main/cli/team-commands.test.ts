@@ -12,7 +12,7 @@ test('CL-192 each list says how many partitions it lacks', async () => {
   );
 });
 
-test('CL-193 the rest of a list is asked for by what the list says', async () => {
+test('CL-193 a list prints the option that fetches the next page', async () => {
   const row = { key: 'milk 2', siblings: 1, contentType: 'text/plain', size: 1, writtenAt: '' };
   await withMember(
     (_, response) => response.end(JSON.stringify({ keys: [row], next: row.key })),

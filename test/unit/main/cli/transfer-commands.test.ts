@@ -8,7 +8,7 @@ import { run, withMember } from './pretended-member.ts';
 
 const line = (bucket: string, key: string): string => `${JSON.stringify({ bucket, key, value: 'Monday' })}\n`;
 
-/** Takes imports, and remembers what came. */
+/** Accepts imports and records their bodies. */
 function importer(): { readonly answer: RequestListener; readonly came: string[] } {
   const came: string[] = [];
   const answer: RequestListener = (request, response) => {
@@ -51,7 +51,7 @@ test('CL-189 a backup is refused where another bucket or a column is named', asy
 test('CL-189 a backup is imported with the name of its own bucket', async () => {
   const { answer, came } = importer();
   const long = line('notes', 'x'.repeat(100_000));
-  // The last one is the content of a file.
+  // The last line is a file part.
   const files = [
     line('notes', 'plan'),
     long.repeat(3).trimEnd(),
@@ -71,7 +71,7 @@ test('CL-189 a backup is imported with the name of its own bucket', async () => 
   assert.ok(files.every((file, at) => came[2 * at] === file && came[2 * at + 1] === file));
 });
 
-test('SH-9 what an import guesses and leaves out is said', async () => {
+test('SH-9 an import reports its guesses and omissions', async () => {
   const report = {
     dryRun: false,
     rows: 1,
@@ -148,7 +148,7 @@ test('SH-15 an import says how many names look respelled, and what to type', asy
   );
 });
 
-test('CL-187 an option for the other kind of file is named, and the rest done', async () => {
+test('CL-187 an option for the other file format causes a warning', async () => {
   const { answer } = importer();
   await withMember(answer, async (dir) => {
     await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
@@ -172,7 +172,7 @@ test('CL-187 an option for the other kind of file is named, and the rest done', 
   );
 });
 
-test('CL-178 a backup that is called a spreadsheet is said to be none', async () => {
+test('CL-178 exporting a backup to a spreadsheet name causes a warning', async () => {
   await withMember(
     (_, response) => response.end(line('notes', 'plan')),
     async (dir) => {

@@ -9,7 +9,7 @@ import { keyRoutes } from '../../../../main/api/http/routes/keys.ts';
 const NAME = { bucket: 'b', key: 'k' };
 const KEY = '/v1/buckets/:bucket/keys/:key';
 
-/** Headers of the refusal. */
+/** Returns the headers of the error response. */
 async function refusedBy(
   path: string,
   dispatch: Partial<Dispatch>,

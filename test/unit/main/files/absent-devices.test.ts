@@ -1,4 +1,4 @@
-/** Files in teams whose devices come and go. */
+/** Files in teams whose devices go offline. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000;
 const NAME = { bucket: 'films', key: 'lift.mkv' };
 const INCOMING: Incoming = { ...NAME, contentType: 'video/x', uploadId: 'lift' };
 
-/** The answer to a write that both devices have. */
+/** The result of a write that reached both devices. */
 const WRITTEN: WriteResult = {
   context: 'c',
   acks: 2,
@@ -33,7 +33,7 @@ function filesOf(team: SmallTeam, roomBytes = Infinity): Files {
   return new Files({ engine: team.engine, roomBytes: () => Promise.resolve(roomBytes) });
 }
 
-/** A file whose parts are all of these letters, each part of one. */
+/** A file with one part per letter, each filled with that letter. */
 function bodyOf(letters: string): Buffer {
   return Buffer.concat([...letters].map((letter) => Buffer.alloc(PART_BYTES, letter)));
 }
@@ -59,7 +59,7 @@ async function storeHere(team: SmallTeam, scarce: ScarceFiles | undefined): Prom
     await files.storePart(NAME, { uploadId: 'lift', index, bytes: body.subarray(from, from + PART_BYTES), w: 'any' });
 }
 
-/** Whose turn it is always. */
+/** An engine whose only member is assigned every file. */
 function engineOf(team: SmallTeam): Engine {
   return {
     ...team.engine,
@@ -67,7 +67,7 @@ function engineOf(team: SmallTeam): Engine {
   } as unknown as Engine;
 }
 
-/** Lines as an export has them: the parts, then a record that somebody gives a new name to. */
+/** Backup lines for a file: its parts, then its manifest under a new key. */
 async function backupOf(team: SmallTeam, { value, contentType }: FileRecord): Promise<readonly Buffer[]> {
   const lines: object[] = [];
   for (const key of team.partsAt('a')) {
@@ -88,7 +88,7 @@ async function backupOf(team: SmallTeam, { value, contentType }: FileRecord): Pr
   return lines.map((line) => Buffer.from(`${JSON.stringify(line)}\n`));
 }
 
-/** Looks through the files once, after notes have stood for long enough. */
+/** Runs one sweep after the notes have aged enough. */
 async function sweep(
   team: SmallTeam,
   files: Files,
@@ -132,7 +132,7 @@ test('FI-9 a file is kept while the other device is off', async () => {
   );
 });
 
-test('FI-2 each part has its copies before the record is put', async () => {
+test('FI-2 each part is replicated before the manifest is written', async () => {
   const team = new SmallTeam('a', 'b');
   const files = filesOf(team);
   team.switch('b', false);
@@ -148,7 +148,7 @@ test('FI-2 each part has its copies before the record is put', async () => {
   assert.equal(team.partsAt('b').length, 2);
 });
 
-test('TS-4 after a restart it is known which files are only here', async () => {
+test('TS-4 local-only files are remembered across a restart', async () => {
   const team = new SmallTeam('a', 'b');
   const rows = new Map<string, Uint8Array>();
   const store: ScarceInit['store'] = {
@@ -188,7 +188,7 @@ test('FI-2 a file written with w=all has each part on all its owners', async () 
   assert.equal(team.partsAt('c').length, 2);
 });
 
-test('FI-3 nobody waits for an upload without a name that failed', async () => {
+test('FI-3 a failed upload without an id is marked unused', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { uploadId: _, ...nameless } = INCOMING;
@@ -218,7 +218,7 @@ test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
   assert.equal(team.partsAt('a').length, 4);
 });
 
-test('FI-10 a note from years ahead holds up nothing for years', async () => {
+test('FI-10 a note dated years ahead does not delay collection', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'ab'));
@@ -232,7 +232,7 @@ test('FI-10 a note from years ahead holds up nothing for years', async () => {
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('FI-4 an upload that goes on needs room for the rest alone', async () => {
+test('FI-4 a resumed upload needs space only for the remainder', async () => {
   const team = new SmallTeam('a');
   const size = 3 * PART_BYTES;
   await store(filesOf(team), 'ab');
@@ -241,7 +241,7 @@ test('FI-4 an upload that goes on needs room for the rest alone', async () => {
   await assert.rejects(filesOf(team, PART_BYTES).begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
 });
 
-test('FI-12 a page without the id of its file goes on', async () => {
+test('FI-12 an upload continues without a file id', async () => {
   const files = filesOf(new SmallTeam('a'));
   const size = PART_BYTES;
   const { id } = await files.begin(NAME, 'lift', size);
@@ -253,7 +253,7 @@ test('FI-12 a page without the id of its file goes on', async () => {
   await assert.rejects(files.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
 });
 
-test('FI-6 whoever waits for a device holds up no other reader', async () => {
+test('FI-6 a read waiting for a device does not block other reads', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const lost = manifestOf(await store(files, 'abcdefghij'));
@@ -281,7 +281,7 @@ test('FI-10 a file taken into use during a sweep stays', async () => {
     return undefined;
   };
   const engine = engineOf(team);
-  // The walk through all buckets has passed this one already.
+  // The scan of all buckets has already passed this one.
   const { execute } = engine;
   Object.assign(engine, {
     execute: (command: Parameters<typeof execute>[0]) =>
@@ -293,7 +293,7 @@ test('FI-10 a file taken into use during a sweep stays', async () => {
   assert.equal(team.partsAt('a').length, 3);
 });
 
-/** Frees a file, and puts it under another key before the first write that is so. */
+/** Deletes a file's parts, and copies the file to another key just before the first matching write. */
 async function keptWhileFreed(
   isThen: (command: Extract<Command, { readonly kind: 'put' }>) => boolean,
 ): Promise<{ readonly parts: number; readonly isThere: boolean }> {
@@ -319,7 +319,7 @@ async function keptWhileFreed(
   return { isThere: (await keeping) ?? assert.fail('nothing was freed'), parts: team.partsAt('a').length };
 }
 
-test('FI-10 a file put under a key while it is freed is whole', async () => {
+test('FI-10 a file copied during its collection stays complete', async () => {
   assert.deepEqual(await keptWhileFreed(() => true), { isThere: true, parts: 3 });
   assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), {
     isThere: false,
@@ -327,7 +327,7 @@ test('FI-10 a file put under a key while it is freed is whole', async () => {
   });
 });
 
-test('FI-10 a file that cannot be read holds up no other', async () => {
+test('FI-10 an unreadable file does not block the sweep', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
@@ -349,7 +349,7 @@ test('FI-10 a file that cannot be read holds up no other', async () => {
   assert.equal(told.length, 1);
 });
 
-test('FI-10 a deletion that broke off goes on later', async () => {
+test('FI-10 an interrupted deletion is resumed', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'abc'));
@@ -368,10 +368,10 @@ test('FI-10 a deletion that broke off goes on later', async () => {
   assert.deepEqual(await files.parts.owners(id), []);
 });
 
-test('FI-10 a deletion that breaks off at its end leaves no note behind', async () => {
+test('FI-10 a deletion interrupted at its end leaves no note behind', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
-  // The note of this name comes before that of the deletion.
+  // This key's claim sorts before the deletion note.
   const name = { ...NAME, key: 'door.mkv' };
   const { id } = manifestOf(await store(files, 'x', name));
   await files.parts.claim(id, name, 'unused');
@@ -390,7 +390,7 @@ test('FI-10 a deletion that breaks off at its end leaves no note behind', async 
   assert.deepEqual(await notesLeft(Infinity), []);
 });
 
-test('FI-10 devices need not be there together for a file to go', async () => {
+test('FI-10 collection does not need all devices online at once', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   await files.parts.claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
@@ -407,7 +407,7 @@ test('FI-10 devices need not be there together for a file to go', async () => {
   assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
 });
 
-test('FI-10 a device that is leaving while it is off may use a file', async () => {
+test('FI-10 an offline leaving device still blocks collection', async () => {
   for (const [status, parts] of [
     ['leaving', 2],
     ['left', 0],
@@ -447,7 +447,7 @@ test('FI-10 a file added again on an absent device stays', async () => {
   assert.ok((await buffer(files.read(again))).equals(bodyOf('ab')));
 });
 
-test('FI-4 a file of unknown size ends where the disk does', async () => {
+test('FI-4 an upload of unknown size stops when the disk is full', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team, 0);
   const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
@@ -455,7 +455,7 @@ test('FI-4 a file of unknown size ends where the disk does', async () => {
   assert.ok(team.partsAt('a').length < 128);
 });
 
-test('FI-10 an absent device imports a file that others free', async () => {
+test('FI-10 a file imported offline survives its collection elsewhere', async () => {
   const team = new SmallTeam('a', 'b', 'c', 'd');
   team.copies = 3;
   const files = filesOf(team);
@@ -513,7 +513,7 @@ test('BK-16 a device alone imports a file, and notes that others lack it', async
   assert.deepEqual([...noted], [returned.id]);
 });
 
-test('FI-21 an upload with a name leaves nothing of what was refused', async () => {
+test('FI-21 a resumable upload over the quota leaves no parts', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, 2 * PART_BYTES);
@@ -523,7 +523,7 @@ test('FI-21 an upload with a name leaves nothing of what was refused', async () 
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('FI-21 a folder is counted once after its bound was raised', async () => {
+test('FI-21 a folder is counted once after its quota was raised', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, PART_BYTES);

@@ -1,4 +1,3 @@
-/** Files as calls of a window. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FILE_CALLS, type FilesHost } from '../../../../main/files/calls.ts';
@@ -26,7 +25,7 @@ test('FI-23 the beginning of a large text is read in its encoding', async () => 
   const line = 'Müller, Jörg: Größe 3\r\n';
   for (const encoding of ['latin1', 'utf16le', 'utf8'] as const) {
     const bytes = Buffer.from((encoding === 'utf16le' ? '\ufeff' : '') + line.repeat(30_000), encoding);
-    // Cut within a letter: ü begins at the second byte of a line.
+    // Cuts inside a character: ü starts at the second byte of a line.
     const length = 100 * Buffer.byteLength(line) + 2;
     const { text } = await FILE_CALLS.readFile.handle(hostWith(bytes), {
       bucket: 'b',

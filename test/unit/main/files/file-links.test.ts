@@ -1,4 +1,4 @@
-/** Addresses at which a browser gets a file without a token. */
+/** Download links, which need no token. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ApiError } from '../../../../main/contract/api-error.ts';
@@ -11,7 +11,7 @@ const NAME = { bucket: 'b', key: 'plan.txt' };
 const HOURS_MS = 3_600_000;
 const idOf = (path: string): string => path.split('/')[1] ?? '';
 
-test('FI-22 an address of a file ends when nobody uses it', () => {
+test('FI-22 an unused download link expires', () => {
   let now = 0;
   const links = new FileLinks(() => now);
   const id = idOf(links.make(NAME, 'a:1'));
@@ -60,7 +60,7 @@ async function served(dispatch: Partial<Dispatch>, use: (get: Get) => Promise<vo
   }
 }
 
-test('FI-22 a browser reads one version at its address', async () => {
+test('FI-22 a download link serves one version', async () => {
   const links = new FileLinks();
   const call = (() => Promise.resolve({ siblings: [VERSION], versions: [] })) as unknown as Dispatch['call'];
   await served({ links, call }, async (get) => {
@@ -87,9 +87,9 @@ test('FI-22 a replaced version is read while others are away', async () => {
   });
 });
 
-test('FI-22 a version that only others have is read there', async () => {
+test('FI-22 a version stored only on other devices is fetched', async () => {
   const links = new FileLinks();
-  // This device has a full disk, and keeps an older version for good.
+  // This device has a full disk, so it keeps an older version.
   const older = { ...VERSION, dot: 'a:0' };
   const call = ((_call: string, { r }: { readonly r?: string }) =>
     Promise.resolve({ siblings: [r === 'one' ? older : VERSION], versions: [] })) as unknown as Dispatch['call'];

@@ -77,7 +77,7 @@ async function storedParts(): Promise<readonly string[]> {
   return listed.entries.map(({ key }) => key);
 }
 
-/** Looks through the files twice, the second time later than notes have to stand. */
+/** Runs two sweeps, the second after the notes have aged enough. */
 async function collect(laterMs = 0): Promise<void> {
   for (const passedMs of [0, 2 * HOUR_MS]) {
     const { memberId } = member.ready;
@@ -114,7 +114,7 @@ test('FI-1 a large body comes back with type, tag and length', async () => {
   assert.ok((await http('GET', `${KEYS}/chunked.pdf`)).bytes.equals(BYTES));
 });
 
-test('FI-4 a refused body of unknown size is taken to its end', async () => {
+test('FI-4 a rejected body of unknown size is drained', async () => {
   const sent = request({
     socketPath: join(dir, 'ringleaf.sock'),
     method: 'PUT',
@@ -172,11 +172,11 @@ test('FI-4 an oversized file is refused before it is sent', async () => {
   assert.match(refused.json().message, /2147483648/);
 });
 
-test('FI-3 a broken upload continues, and is invisible before', async () => {
+test('FI-3 an interrupted upload is invisible and can be resumed', async () => {
   const id = { 'idempotency-key': 'upload-1' };
   const received = async (): Promise<number> => (await http('GET', `${KEYS}/broken.pdf/upload`, id)).json().received;
   assert.equal(await received(), 0);
-  // Half of it: its sender goes away.
+  // The sender disconnects halfway.
   await assert.rejects(
     member.dispatch
       .files()
@@ -243,7 +243,7 @@ test('CL-174 the command line sends and fetches files of any size', async () => 
   assert.match((await ringleaf(['get', 'manuals', 'none', '--file', `${file}.none`])).err, /no such key/);
 });
 
-test('FI-9 a copied record is the same file', async () => {
+test('FI-9 a copied manifest is the same file', async () => {
   const {
     siblings: [{ value, contentType }],
   } = (await http('GET', `${KEYS}/lift.pdf`, { accept: 'application/json' })).json();
@@ -269,14 +269,14 @@ test('FI-11 an export holds and restores the parts of files', async () => {
   await collect();
   assert.deepEqual(await storedParts(), before, 'the history has them still');
   await http('PUT', '/v1/buckets/manuals', {}, Buffer.from('{"historyVersions":0}'));
-  // Earlier versions all go with the next replaced one.
+  // The next replacement discards all earlier versions.
   for (const [key, context] of contexts) {
     const first = await put(key, Buffer.from('short'), { 'x-causal-context': context });
     await put(key, Buffer.from('shorter'), { 'x-causal-context': first.json().context });
   }
   await collect();
   assert.deepEqual(await storedParts(), []);
-  // Its key was replaced since, so the file goes under another one.
+  // The original key has been replaced, so import the file under another key.
   const {
     siblings: [{ value, encoding, contentType }],
   } = lines.map((line) => JSON.parse(line)).find(({ key }) => key === 'lift.pdf');
@@ -308,7 +308,7 @@ test('FI-11 a file without its parts is not imported', async () => {
   assert.equal((await http('GET', '/v1/buckets/again/keys/partial.pdf')).status, 404);
 });
 
-test('FI-3 parts of an abandoned upload go after a month', async () => {
+test('FI-3 an abandoned upload’s parts are deleted after a month', async () => {
   const before = await storedParts();
   const left = async (): Promise<number> => (await storedParts()).filter((part) => !before.includes(part)).length;
   const files = member.dispatch.files();
@@ -326,7 +326,7 @@ test('FI-3 parts of an abandoned upload go after a month', async () => {
   assert.equal(await left(), 0);
 });
 
-test('FI-21 a folder takes files up to its bound', async () => {
+test('FI-21 a folder accepts files up to its quota', async () => {
   const [folder, size] = ['/v1/buckets/bounded', BYTES.length];
   const bound = await http('PUT', `${folder}/files`, {}, Buffer.from(JSON.stringify({ bytesMax: 2 * size })));
   assert.deepEqual(bound.json(), { bucket: 'bounded', bytes: 0, bytesMax: 2 * size });
@@ -350,7 +350,7 @@ test('FI-21 a folder takes files up to its bound', async () => {
   assert.equal((await send('d')).status, 200);
 });
 
-test('CL-177 a large text claims no charset that nobody checked', async () => {
+test('CL-177 a large text gets no unverified charset', async () => {
   const latin = Buffer.alloc(2 * PART_BYTES + 1, 'Müller;1\n', 'latin1');
   assert.equal((await http('PUT', `${KEYS}/customers.csv`, {}, latin)).status, 200);
   assert.equal((await http('HEAD', `${KEYS}/customers.csv`)).headers['content-type'], 'text/csv');

@@ -1,4 +1,3 @@
-/** TS-129: a version that may be on a device that did not answer is not denied. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { HistoryResult, ReadResult, Sibling } from '../../../../main/contract/index.ts';
@@ -30,7 +29,7 @@ const history = (silent: readonly string[], ...dots: readonly string[]): History
   ...(silent.length > 0 && { partial: { silent, cut: false } }),
 });
 
-test('TS-129 a version is denied only if all replicas answered', async () => {
+test('TS-129 a version is reported missing only if all replicas replied', async () => {
   const asked = { get: () => read('a:9'), history: () => history(['ben'], 'a:1') };
   assert.equal((await findVersion(asked, NAME, 'a:1'))?.dot, 'a:1');
   await assert.rejects(findVersion(asked, NAME, 'a:2'), {

@@ -1,4 +1,4 @@
-/** Parts that a simulated team has, lacks or cannot fetch now. */
+/** Reading parts that are present, missing or unreachable in a fake team. */
 import assert from 'node:assert/strict';
 import promises, { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
@@ -81,7 +81,7 @@ test('FI-1 a range is read from the parts that it touches', async () => {
   assert.deepEqual(asked, [0, 0, 1, 1, 2]);
 });
 
-test('FI-17 an opened file opens again offline, oldest go first', async () => {
+test('FI-17 opened files are cached for offline use, evicting the oldest', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'ringleaf-opened-'));
   try {
     const opened = (): OpenedParts =>
@@ -101,7 +101,7 @@ test('FI-17 an opened file opens again offline, oldest go first', async () => {
   }
 });
 
-test('FI-17 a folder that cannot be deleted hides no file', async (t) => {
+test('FI-17 an undeletable cache folder does not hide files', async (t) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'ringleaf-opened-'));
   try {
     await mkdir(join(dataDir, 'opened', 'former'), { recursive: true });

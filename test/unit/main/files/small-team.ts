@@ -1,4 +1,4 @@
-/** A team that a test holds in memory: devices that can be switched off, and quorums as the core has them. */
+/** An in-memory team with devices that can be switched off, and with the engine's quorum rules. */
 import type { Engine } from '../../../../main/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,
@@ -15,20 +15,20 @@ type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K 
 export interface Device {
   readonly name: string;
   isOn: boolean;
-  /** By bucket and key, the latest last. */
+  /** By bucket and key, newest last. */
   readonly rows: Map<string, readonly Row[]>;
 }
 
 export class SmallTeam {
   readonly devices: readonly Device[];
-  /** Called before each command: may change the team, or refuse. */
+  /** Runs before each command, and may change the team or return a refusal. */
   before: (command: Command) => Outcome | undefined | Promise<Outcome | undefined> = () => undefined;
   wallMs = 1_000_000_000_000;
-  /** Copies that a key asks for; others stand in for devices that are off. */
+  /** Copies per key. Fallbacks replace offline devices. */
   copies = Infinity;
   #writes = 0;
 
-  /** Commands run at the first of them. */
+  /** Commands run on the first device. */
   constructor(...names: readonly string[]) {
     this.devices = names.map((name) => ({ name, isOn: true, rows: new Map() }));
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fromCursor, toCursor } from '../../../../main/formats/cursor.ts';
 
-test('the end of a page comes back as it was', () => {
+test('a cursor survives a round trip', () => {
   for (const name of [
     { bucket: 'b', key: 'k' },
     { bucket: 'é/x', key: '日本 \u{1f33f}' },
@@ -10,7 +10,7 @@ test('the end of a page comes back as it was', () => {
     assert.deepEqual(fromCursor(toCursor(name)), name);
 });
 
-test('what is no end of a page is refused', () => {
+test('an invalid cursor is rejected', () => {
   const forged = [
     '',
     '!',

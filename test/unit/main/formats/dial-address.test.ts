@@ -1,4 +1,4 @@
-/** Addresses that people type, and that others would have them type. */
+/** Parsing typed addresses, including malicious ones. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -8,7 +8,7 @@ import { parseAddress } from '../../../../p2p/libp2p/addresses.ts';
 
 const PEER = '12D3KooWKQvw3s1TfE5iMVd2BGZnbuzxBkpQP67TjkHCcxHLpwx6';
 
-test('DR-6 what people type becomes one form that can be dialled', () => {
+test('DR-6 typed addresses are normalized to one multiaddr', () => {
   const table: readonly (readonly [string, string])[] = [
     ['192.168.1.20:4001', '/ip4/192.168.1.20/tcp/4001'],
     ['  192.168.1.20:04001 ', '/ip4/192.168.1.20/tcp/4001'],
@@ -69,7 +69,7 @@ test('DR-6 an invalid address is refused before anything is dialled', () => {
     );
 });
 
-test('DR-6 whatever is typed, it is refused or can be dialled', () => {
+test('DR-6 any input is either rejected or a valid multiaddr', () => {
   const part = fc.constantFrom(
     '/',
     ':',

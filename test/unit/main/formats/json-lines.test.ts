@@ -21,7 +21,7 @@ async function linesOf(
   return lines;
 }
 
-test('lines come whole with numbers, however chunks end', async () => {
+test('lines are complete and numbered regardless of chunk boundaries', async () => {
   const line = fc.string({ unit: 'grapheme' }).map((text) => text.replaceAll('\n', ' '));
   await fc.assert(
     fc.asyncProperty(fc.array(line), fc.integer({ min: 1, max: 9 }), async (lines, size) => {
@@ -68,7 +68,7 @@ test('other valid JSON of such a shape is accepted', () => {
   );
 });
 
-test('a body that breaks off is a bad request', async () => {
+test('an aborted body is a bad request', async () => {
   async function* broken(): AsyncGenerator<Buffer, void> {
     yield await Promise.resolve(Buffer.from('a\nb'));
     throw new Error('aborted');

@@ -39,7 +39,7 @@ const manifest: fc.Arbitrary<Manifest> = fc
       .map((size) => ({ ...one, size: one.hashes.length === 0 ? 0 : size })),
   );
 
-test('FI-7 a file’s record reads back, and lists know its type', () => {
+test('FI-7 a manifest round-trips, and its content type has the file’s type', () => {
   fc.assert(
     fc.property(manifest, (one) => {
       const stored = storedTypeOf(one);
@@ -52,7 +52,7 @@ test('FI-7 a file’s record reads back, and lists know its type', () => {
   );
 });
 
-test('FI-7 the record of the largest file fits into a value', () => {
+test('FI-7 the largest file’s manifest fits in a value', () => {
   const hashes = Array.from({ length: FILE_BYTES_MAX / PART_BYTES }, () => Buffer.alloc(HASH_BYTES, 65));
   const bytes = encodeManifest({
     id: 'A'.repeat(22),
@@ -65,7 +65,7 @@ test('FI-7 the record of the largest file fits into a value', () => {
   assert.throws(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
 });
 
-test('FI-7 what is no sound record is an ordinary value', () => {
+test('FI-7 an invalid manifest is an ordinary value', () => {
   const sound = { id: 'A'.repeat(22), size: 10, contentType: 'a/b', partBytes: 10, hashes: [Buffer.alloc(HASH_BYTES)] };
   const bytes = encodeManifest(sound);
   const type = storedTypeOf(sound);

@@ -1,4 +1,4 @@
-/** The words of a member, against a slow reading of the same rule. */
+/** Checks a member's words against a naive implementation. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';

@@ -4,7 +4,7 @@ import { toBucket, toKey, toPrefix } from '../../../../main/formats/names.ts';
 
 const refused = { code: 'BAD_REQUEST' };
 
-test('a key is brought to NFC', () => assert.equal(toKey('e\u0301'), '\u00e9'));
+test('a key is normalized to NFC', () => assert.equal(toKey('e\u0301'), '\u00e9'));
 
 test('a key has 1 to 1,024 bytes after NFC', () => {
   assert.equal(toKey('k'.repeat(1024)).length, 1024);

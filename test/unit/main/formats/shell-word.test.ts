@@ -12,7 +12,7 @@ test('CL-193 a name is one word in a shell, whatever is in it', { skip: process.
   assert.equal(shellWord('größe/lamp.txt', 'linux'), 'größe/lamp.txt');
 });
 
-test('CL-193 on Windows a name stands in the quotes that its shells know', () => {
+test('CL-193 on Windows a name is quoted for both shells', () => {
   assert.deepEqual(
     ['milk 2', "Ada's $5"].map((name) => shellWord(name, 'win32')),
     ['"milk 2"', "'Ada''s $5'"],

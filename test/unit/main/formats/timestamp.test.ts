@@ -9,7 +9,7 @@ after(() => {
   else process.env['TZ'] = zone;
 });
 
-test('TS-127 a time without a zone is this device’s own', () => {
+test('TS-127 a time without a zone is local', () => {
   const cases: Readonly<Record<string, string>> = {
     '2026-12-21': '2026-12-20T23:00:00.000Z',
     '2026-12': '2026-11-30T23:00:00.000Z',
@@ -19,7 +19,7 @@ test('TS-127 a time without a zone is this device’s own', () => {
     '2026-12-21T16:40Z': '2026-12-21T16:40:00.000Z',
     '2026-12-21T16:40-0330': '2026-12-21T20:10:00.000Z',
     '2026-12-21T16:40:00+02': '2026-12-21T14:40:00.000Z',
-    // As a + arrives that was not encoded.
+    // An unencoded + arrives as a space.
     '2026-12-21T16:40:00.000 02:00': '2026-12-21T14:40:00.000Z',
     'Mon, 21 Dec 2026 16:40:00 GMT': '2026-12-21T16:40:00.000Z',
     '21 Dec 2026 16:40': '2026-12-21T15:40:00.000Z',
@@ -28,7 +28,7 @@ test('TS-127 a time without a zone is this device’s own', () => {
     assert.equal(new Date(toMoment(text)).toISOString(), expected, text);
 });
 
-test('TS-127 no time is guessed from a number or a wrong day', () => {
+test('TS-127 a bare number or an impossible date is rejected', () => {
   for (const text of [
     '',
     '5',

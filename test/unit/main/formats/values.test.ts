@@ -25,7 +25,7 @@ test('values that are neither base64 nor text are refused', () => {
   assert.throws(() => decodeValue('é'.repeat(VALUE_BYTES_MAX / 2 + 1), 'utf8'), { code: 'VALUE_TOO_LARGE' });
 });
 
-test('a content type cannot end a header', () => {
+test('a content type cannot inject a header', () => {
   for (const text of ['', 'a\r\nb', 'é', 'a'.repeat(256)])
     assert.throws(() => toContentType(text), { code: 'BAD_REQUEST' });
 });

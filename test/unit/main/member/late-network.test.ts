@@ -1,4 +1,4 @@
-/** A member answers from its disk before the network runs. */
+/** A member serves from its disk before the network has started. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

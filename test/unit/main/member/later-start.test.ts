@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { startMember } from '../../../../main/member/member.ts';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 
-test('MB-113 an invite at a later start changes no team', async () => {
+test('MB-113 --join at a later start does not change the team', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-later-'));
   const logged: string[] = [];
   const start = (name: string, ...args: string[]) => {

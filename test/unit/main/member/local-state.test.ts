@@ -1,4 +1,4 @@
-/** What a device says of its place in a team after it left and came back. */
+/** The local state of a device that leaves and rejoins teams. */
 import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -43,10 +43,10 @@ test('MB-111 a removed device offers the records that it had', async (context) =
   assert.deepEqual(seat.setAside.all, []);
 });
 
-test('ST-135 a store is offered that is being counted', async (context) => {
+test('ST-135 a store is offered even while its keys are being counted', async (context) => {
   const seat = await seated(context);
   await seat.take(realParts.foundTeam({ identity: seat.identity, name: 'Orchard', partitions: 8 }));
-  // Parts of files are no keys, and their rows come first.
+  // File parts do not count as keys, and their rows are scanned first.
   const counts = { ...seat.store.counts(), isCounted: false };
   assert.equal(counts.keys, 0);
   context.mock.method(seat.store, 'counts', () => counts);
@@ -54,7 +54,7 @@ test('ST-135 a store is offered that is being counted', async (context) => {
   assert.deepEqual(seat.setAside.all, [{ folder: 'store.removed-1', team: 'Orchard' }]);
 });
 
-test('MB-116 a device is in a team though the copy of its charter is refused', async (context) => {
+test('MB-116 joining succeeds even if the credentials file cannot be written', async (context) => {
   const dir = await newDir();
   const seat = await seatedIn(dir, context);
   await mkdir(join(dir, CHARTER_FILE));
@@ -63,7 +63,7 @@ test('MB-116 a device is in a team though the copy of its charter is refused', a
   assert.equal(seat.charter, orchard);
 });
 
-test('MB-112 the last one to leave can take its records along', async (context) => {
+test('MB-112 the last member to leave is offered its records', async (context) => {
   const seat = await seated(context);
   await seat.take(realParts.foundTeam({ identity: seat.identity, name: 'Alone', partitions: 8 }));
   await seat.store.commit([
@@ -101,7 +101,7 @@ test('MB-110 a device that left says so until it returns', async (context) => {
   assert.deepEqual(seat.warnings, []);
 });
 
-test('RP-13 of a store that is too old only writes made alone are offered', async (context) => {
+test('RP-13 a stale store offers only its local-only writes', async (context) => {
   const dataDir = await newDir();
   const seat = await seatedIn(dataDir, context);
   await seat.take(realParts.foundTeam({ identity: seat.identity, name: 'Orchard', partitions: 8 }));

@@ -1,4 +1,4 @@
-/** Members of a simulated team that merge the same key at the same time. */
+/** Members of a simulated team merge the same key concurrently. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MergingItself } from '../../../../main/records/auto-merge.ts';

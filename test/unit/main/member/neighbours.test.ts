@@ -1,4 +1,4 @@
-/** Both sides of a door, without a network: what its person does, and what a device that asks may do then. */
+/** Both sides of pairing, without a network. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Identity } from '../../../../main/engine/engine.ts';
@@ -29,7 +29,7 @@ async function openedDoor() {
   return { lettingIn, desk: desk ?? assert.fail('nobody can ask'), isServed: () => isServed };
 }
 
-test('SC-163 a person sees who asks, and answers that device alone', async () => {
+test('SC-163 the user sees the requester and answers only that device', async () => {
   const { lettingIn, desk, isServed } = await openedDoor();
   assert.equal(desk.begin('ben'), undefined);
   const decided = desk.decide(BEN, new AbortController().signal);
@@ -48,7 +48,7 @@ test('SC-163 a person sees who asks, and answers that device alone', async () =>
   assert.equal(desk.begin('ben'), 'no');
 });
 
-test('SC-163 a door that is closed, or a device that goes, leaves nothing to answer', async () => {
+test('SC-163 stopping pairing or disconnecting clears the request', async () => {
   const { lettingIn, desk } = await openedDoor();
   const gone = new AbortController();
   desk.begin('ben');
@@ -64,7 +64,7 @@ test('SC-163 a door that is closed, or a device that goes, leaves nothing to ans
   assert.throws(() => lettingIn.answer('ben', true), { code: 'NOT_FOUND' });
 });
 
-test('SC-163 who had only begun to ask before a stop is not shown', async () => {
+test('SC-163 a request begun before pairing stopped is not shown', async () => {
   const { lettingIn, desk } = await openedDoor();
   assert.equal(desk.begin('ben'), undefined);
   await lettingIn.close();
@@ -103,7 +103,7 @@ function newcomerAt(end: PairingEnd, over: Partial<NewcomerInit> = {}, inviter =
 const settled = (): Promise<unknown> => new Promise((resolve) => setImmediate(resolve));
 const INVITED = { kind: 'invited', invite: 'link' } as const;
 
-test('SC-166 who is let in joins once the words were there long enough', async () => {
+test('SC-166 an admitted device joins after showing the words long enough', async () => {
   const shown = Promise.withResolvers<void>();
   const { newcomer, joined } = newcomerAt(INVITED, { pause: () => shown.promise });
   const { asked } = await newcomer.ask('anna', undefined);
@@ -164,7 +164,7 @@ test('SC-166 words are confirmed no sooner than they are shown', async () => {
   newcomer.stop();
 });
 
-test('SC-166 who has stopped joins nobody', async () => {
+test('SC-166 a cancelled request does not join', async () => {
   const pause: NewcomerInit['pause'] = (_, signal) =>
     new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
   const { newcomer, joined } = newcomerAt(INVITED, { pause });
@@ -175,7 +175,7 @@ test('SC-166 who has stopped joins nobody', async () => {
   newcomer.stop();
 });
 
-test('SC-166 an invite of another device, or none, is said and not used', async () => {
+test('SC-166 an invalid or foreign invite is reported and not used', async () => {
   const cases = [
     [INVITED, 'eve', /not sound/],
     [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/],

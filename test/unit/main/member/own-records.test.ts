@@ -1,4 +1,4 @@
-/** Records that lie intact on the disk of a single computer stay within its person's reach. */
+/** Intact records on a single computer's disk must stay recoverable. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -98,13 +98,13 @@ async function imported(member: Member, file: string): Promise<ImportReport> {
 
 const LAUNCHER = fileURLToPath(new URL('../../../../main/ringleaf.js', import.meta.url));
 
-/** @returns what it said on stderr. */
+/** @returns the command's stderr. */
 async function exported(...args: readonly string[]): Promise<string> {
   const child = spawn(process.execPath, [LAUNCHER, 'export', ...args], { stdio: ['ignore', 'ignore', 'pipe'] });
   return text(child.stderr);
 }
 
-test('BK-106 records are exported from a folder whose key nobody opens', async () => {
+test('BK-106 records are exported from a folder whose key is locked', async () => {
   const [locked, backup] = [join(root, 'locked'), join(root, 'backup.jsonl')];
   const before = await started(locked, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
@@ -121,7 +121,7 @@ test('BK-106 records are exported from a folder whose key nobody opens', async (
   await member.stop();
 });
 
-test('BK-106 records are exported from a disk that takes no writes', async () => {
+test('BK-106 records are exported from a read-only disk', async () => {
   const dataDir = join(root, 'read-only');
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
@@ -155,7 +155,7 @@ async function storeOfNotes(name: string): Promise<string> {
   return join(dataDir, 'store');
 }
 
-/** From a disk that takes no writes, and does not give the sector at this place of a file. */
+/** Exports from a read-only disk on which one sector of a file is unreadable. */
 async function exportedWithout(
   store: string,
   name: string,
@@ -177,9 +177,9 @@ async function exportedWithout(
   return { notes, lacksSome, warnings: records.warnings.join() };
 }
 
-test('BK-106 a disk that lacks a sector gives the other records', async () => {
+test('BK-106 an unreadable sector does not prevent exporting other records', async () => {
   const store = await storeOfNotes('failing');
-  // What the log has is in tables from the next opening on.
+  // Reopening moves the log's contents into tables.
   await (await openStore({ dir: store })).close();
   const [table = assert.fail()] = tablesOf(store);
   const { notes, warnings } = await exportedWithout(store, table, 0);
@@ -187,7 +187,7 @@ test('BK-106 a disk that lacks a sector gives the other records', async () => {
   assert.match(warnings, /cannot be read/);
 });
 
-test('BK-110 an export says that it lacks what a lost sector of the log had', async () => {
+test('BK-110 an export reports records lost with a log sector', async () => {
   const store = await storeOfNotes('failing-log');
   const log = readdirSync(store).findLast((name) => name.endsWith('.log')) ?? assert.fail();
   const { notes, lacksSome } = await exportedWithout(store, log, 32 * 1024);
@@ -195,7 +195,7 @@ test('BK-110 an export says that it lacks what a lost sector of the log had', as
   assert.equal(lacksSome, true);
 });
 
-test('ST-135 a lost key leaves the records one call away', async () => {
+test('ST-135 after losing the key, one call imports the records', async () => {
   const dataDir = join(root, 'keyless');
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
@@ -238,7 +238,7 @@ test('BK-110 an export of a folder says what it leaves out', async () => {
   assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
 });
 
-test('BK-110 what a lost part of a file had is missing each time', async () => {
+test('BK-110 records lost with part of a file are reported every time', async () => {
   const [dataDir, from, backup] = [join(root, 'gaps'), 'store.removed-1', join(root, 'gaps.jsonl')];
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   for (let index = 0; index < 30; index += 1)
@@ -252,7 +252,7 @@ test('BK-110 what a lost part of a file had is missing each time', async () => {
   await before.stop();
   const aside = join(dataDir, from);
   cpSync(join(dataDir, 'store'), aside, { recursive: true });
-  // What the log has is in tables from the next opening on.
+  // Reopening moves the log's contents into tables.
   await (await openStore({ dir: aside })).close();
   const [table = assert.fail()] = tablesOf(aside);
   const { data } = layoutOf(readFileSync(join(aside, table)));
@@ -352,7 +352,7 @@ test('ST-136 a damaged store is offered until its records are back', async () =>
   await member.stop();
 });
 
-test('MB-112 a second leave takes nothing from a forced one', async () => {
+test('MB-112 a second leave does not undo a forced one', async () => {
   const ada = await started(join(root, 'ada'), '--create-team', 'Hall', '--partitions', '8');
   await ada.online;
   const { invite } = await ada.dispatch.call('invite', {});
@@ -369,7 +369,7 @@ test('MB-112 a second leave takes nothing from a forced one', async () => {
   await Promise.all([ada.stop(), ben.stop()]);
 });
 
-test('MB-116 a removed device enters another team though no copy of the charter can be written', async () => {
+test('MB-116 a removed device joins another team without a credentials file', async () => {
   const ada = await started(join(root, 'remover'), '--create-team', 'Old', '--partitions', '8');
   await ada.online;
   const { invite } = await ada.dispatch.call('invite', {});
@@ -386,7 +386,7 @@ test('MB-116 a removed device enters another team though no copy of the charter 
   await Promise.all([ada.stop(), ben.stop()]);
 });
 
-test('MB-114 who leaves while the disk is full can go on once there is room', async () => {
+test('MB-114 leaving with a full disk completes once there is space', async () => {
   const dataDir = join(root, 'full');
   const disk = { isFull: false };
   const parts = {
@@ -406,7 +406,7 @@ test('MB-114 who leaves while the disk is full can go on once there is room', as
   await member.dispatch.call('createTeam', { name: 'Next', partitions: 8 });
   assert.equal((await broughtBack(member, { from: 'store.left-1', dryRun: false })).written, 1);
   disk.isFull = true;
-  // Nobody waits for the end of this one.
+  // The timeout makes this call return before leaving completes.
   await member.dispatch.call('leave', { force: true, timeoutMs: 1 });
   while ((await status()).team !== null) await delay(20);
   await member.stop();
@@ -418,7 +418,7 @@ test('MB-114 who leaves while the disk is full can go on once there is room', as
   await later.stop();
 });
 
-test('BK-107 a store that was set aside takes nothing back', async () => {
+test('BK-107 importing an archived store does not undo newer writes', async () => {
   const dataDir = join(root, 'replaced');
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'older');
@@ -435,7 +435,7 @@ test('BK-107 a store that was set aside takes nothing back', async () => {
   await member.stop();
 });
 
-test('BK-106 an export has what was kept for other devices', async () => {
+test('BK-106 an export includes hints for other devices', async () => {
   const dir = join(root, 'hinted');
   const store = await openStore({ dir });
   const sibling = {
@@ -452,7 +452,7 @@ test('BK-106 an export has what was kept for other devices', async () => {
     siblings: [sibling],
   });
   await store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'hinted', 8), object }]);
-  // One that is kept here as well is one record.
+  // A hint for a key that is also stored locally yields one record.
   await commitText(store, { bucket: 'notes', key: 'own', text: 'kept', partitions: 8 });
   await store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'own', 8), object }]);
   await store.close();
@@ -466,7 +466,7 @@ test('BK-106 an export has what was kept for other devices', async () => {
   );
 });
 
-test('RP-13 of a store that is too old only what was written alone comes back', async () => {
+test('RP-13 only local-only writes are imported from a stale store', async () => {
   const [dataDir, from] = [join(root, 'too-old'), 'store.behind-1'];
   const before = await started(dataDir, '--create-team', 'Orchard', '--partitions', '8');
   await put(before, 'theirs');

@@ -9,7 +9,7 @@ import { startMember } from '../../../../main/member/member.ts';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 import { realParts } from '../../../../main/member/parts.ts';
 
-/** All that it waits for is a time-out that keeps no process. */
+/** The only pending work is a timeout that does not keep the process alive. */
 const WAITS = `
   import { start } from ${JSON.stringify(new URL('../../../../main/member/start.ts', import.meta.url).href)};
   import { realParts } from ${JSON.stringify(new URL('../../../../main/member/parts.ts', import.meta.url).href)};
@@ -17,7 +17,7 @@ const WAITS = `
   process.exitCode = await start(['--data-dir', process.argv[1]], process.env, { ...realParts, openKey });
 `;
 
-test('CL-180 a start that waits for a time-out tells how it ended', () => {
+test('CL-180 a start that waits on a timeout still reports its result', () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   try {
     const { status, stderr } = spawnSync(
@@ -31,7 +31,7 @@ test('CL-180 a start that waits for a time-out tells how it ended', () => {
   }
 });
 
-test('DM-22 a start that fails says what the disk refuses, and what helps', async () => {
+test('DM-22 a failed start reports the disk error and a remedy', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   const start = (folder: string) => {
     const full = new Error('Database failed to open', { cause: new Error('No space left on device') });

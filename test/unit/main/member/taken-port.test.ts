@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { startMember, type Member } from '../../../../main/member/member.ts';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 
-test('MB-115 a taken port keeps a device out of a team, and its invite good', async () => {
+test('MB-115 a taken port prevents joining without consuming the invite', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-port-'));
   const other = createServer();
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));

@@ -1,14 +1,14 @@
-/** When the index takes changes in, beside a store without a key. */
+/** When the index applies changes, using an empty store. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Follower } from '../../../../main/search/follower.ts';
 import type { Index } from '../../../../main/search/index-thread.ts';
 import { soon } from '../../../cluster/member-harness.ts';
 
-/** So often nothing is taken in although a change waits. */
+/** The number of checks during which a pending change must stay unindexed. */
 const LOOKS = 3;
 
-test('SE-3 a busy member takes changes in at a question', async () => {
+test('SE-3 a busy member indexes pending changes at a query', async () => {
   const taken: string[] = [];
   let looks = 0;
   const index: Index = {

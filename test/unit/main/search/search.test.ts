@@ -1,4 +1,4 @@
-/** The index beside a store in memory that tells its leaves as a real one does. */
+/** The index over an in-memory store with real Merkle leaves. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ interface Desk {
   readonly search: Search;
   put(key: string, text: string, bucket?: string): Promise<void>;
   remove(key: string): Promise<void>;
-  /** Opens the index again, as after a start. @param meanwhile Changes that nobody was told of. */
+  /** Reopens the index, as after a restart. @param meanwhile Makes changes without notices. */
   again(meanwhile?: () => Promise<void>): Promise<void>;
   keys(q: string, bucket?: string): Promise<readonly string[]>;
 }
@@ -96,7 +96,7 @@ test('SE-3 a change is found, a replaced or deleted value not', async () => {
   });
 });
 
-test('SE-4 parts of files are taken in unread', async () => {
+test('SE-4 file parts are indexed without being read', async () => {
   await withStore(async (desk) => {
     await desk.again(async () => {
       await desk.put('file/0', 'apple', PARTS_BUCKET);
@@ -141,7 +141,7 @@ test('SE-1 words of any language are found', async () => {
   });
 });
 
-test('SE-1 every word of a long question counts', async () => {
+test('SE-1 every word of a long query must match', async () => {
   await withStore(async ({ put, keys }) => {
     const words = Array.from({ length: 100 }, (_, number) => String.fromCodePoint(0x1000 + number));
     await put('long', words.join(' '));
@@ -186,7 +186,7 @@ test('SE-6 a folder is searched by itself, however common a word is', async () =
   });
 });
 
-test('SE-5 whole words come before words that begin alike', async () => {
+test('SE-5 whole-word matches rank before prefix matches', async () => {
   await withStore(async ({ put, keys }) => {
     for (const [key, text] of [
       ['a', 'Lamps'],

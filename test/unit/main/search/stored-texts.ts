@@ -1,4 +1,4 @@
-/** Texts in a store as a member commits them: with objects, hashes and Merkle leaves that fit. */
+/** Commits texts to a store as a member does, with consistent objects, hashes and Merkle leaves. */
 import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
 import { type KeyObject } from '../../../../p2p/causality/sibling.ts';
 import { clockHash, decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';

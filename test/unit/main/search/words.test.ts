@@ -8,7 +8,7 @@ const text = (value: string, contentType = 'text/markdown') => ({ bytes: Buffer.
 const hasWords = (text: string, sought: readonly Sought[]): boolean =>
   begunWords(text, sought).length === sought.length;
 
-test('SE-1 case, accents and width do not count', () => {
+test('SE-1 case, accents and width are ignored', () => {
   for (const [sought, name] of [
     ['mull', 'Müllabfuhr.md'],
     ['STRASSE', 'Straße 5'],
@@ -21,7 +21,7 @@ test('SE-1 case, accents and width do not count', () => {
   assert.equal(hasWords('Müllabfuhr.md', wordsOf('abfuhr')), false, 'by its beginning');
 });
 
-test('SE-1 umlauts are found as a keyboard without them writes them', () => {
+test('SE-1 transliterated queries find umlauts', () => {
   for (const [sought, name] of [
     ['Mueller', 'Herr Müller'],
     ['Müller', 'Herr Mu\u0308ller'],
@@ -35,7 +35,7 @@ test('SE-1 umlauts are found as a keyboard without them writes them', () => {
   assert.equal(hasWords('Poet', wordsOf('pot')), false);
 });
 
-test('SE-1 whoever types umlauts finds what was written without them', () => {
+test('SE-1 queries with umlauts find transliterations', () => {
   const alike = [
     ['Müller', 'Mueller'],
     ['ÄRGER', 'Aerger'],
@@ -81,7 +81,7 @@ test('SE-1 a number with signs is found whole and partly', () => {
     assert.ok(hasWords('Customer KD-5521', wordsOf(sought)), sought);
 });
 
-test('SE-1 a word is found wherever it stands in a text without blanks', () => {
+test('SE-1 a word is found anywhere in a text without spaces', () => {
   const texts = {
     明日の会議は東京です: ['東京', '会議'],
     東京都庁舎: ['都庁', '庁舎'],

@@ -1,4 +1,4 @@
-/** Memory that the HTTP door holds at once. */
+/** Limits on the memory that HTTP requests use. */
 import assert from 'node:assert/strict';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PassThrough } from 'node:stream';
@@ -14,7 +14,7 @@ function requestOf(headers: Readonly<Record<string, string>>): IncomingMessage &
   return Object.assign(new PassThrough(), { headers, complete: true }) as unknown as IncomingMessage & PassThrough;
 }
 
-test('QP-18 bodies being read share one bound, and free their room', async () => {
+test('QP-18 request bodies share one memory budget and release it', async () => {
   const open = Array.from({ length: BODIES_BYTES_MAX / MEBIBYTE }, () =>
     requestOf({ 'content-length': `${MEBIBYTE}` }),
   );
@@ -38,7 +38,7 @@ test('QP-18 bodies being read share one bound, and free their room', async () =>
   );
 });
 
-test('QP-18 exports and imports at once are bounded', async () => {
+test('QP-18 concurrent exports and imports are limited', async () => {
   const never = { engine: () => ({ execute: () => new Promise(() => undefined) }) } as unknown as Dispatch;
   const route = transferRoutes(never, {} as Watchers).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);

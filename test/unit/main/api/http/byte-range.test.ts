@@ -17,7 +17,7 @@ test('FI-5 ranges are read as RFC 9110 says', () => {
     ['bytes=-0', 10, 'unsatisfiable'],
     ['bytes=0-', 0, 'unsatisfiable'],
     ['bytes=-1', 0, 'whole'],
-    // Not valid, of another unit, or several: the whole value is an answer to each.
+    // Invalid ranges, other units and multiple ranges all return the whole value.
     ['bytes=5-3', 10, 'whole'],
     ['bytes=-', 10, 'whole'],
     ['bytes=a-b', 10, 'whole'],
@@ -28,7 +28,7 @@ test('FI-5 ranges are read as RFC 9110 says', () => {
     assert.deepEqual(rangeOf({ range, ifRange: undefined }, TAG, size), expected, range);
 });
 
-test('FI-5 If-Range holds for the strong tag of this version alone', () => {
+test('FI-5 If-Range matches only the version’s strong tag', () => {
   const ifRange = (value: string): unknown => rangeOf({ range: 'bytes=0-1', ifRange: value }, TAG, 10);
   assert.deepEqual(ifRange(TAG), { start: 0, end: 2 });
   for (const other of ['"a:2"', `W/${TAG}`, 'Mon, 21 Dec 2026 08:00:00 GMT']) assert.equal(ifRange(other), 'whole');

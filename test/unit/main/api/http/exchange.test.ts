@@ -1,4 +1,3 @@
-/** Answers in one write: what arrives is what was given. */
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,7 +7,7 @@ import { sendWhole } from '../../../../../main/api/http/exchange.ts';
 const EVERY_BYTE = Uint8Array.from({ length: 256 }, (_, byte) => byte);
 const LARGE_BYTES = 64 * 1024;
 
-test('each byte and letter of an answer arrives as it was', async () => {
+test('a single-write response preserves every byte and character', async () => {
   const bodies = [
     new Uint8Array(),
     EVERY_BYTE,

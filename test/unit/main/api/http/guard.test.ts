@@ -6,7 +6,7 @@ import { socketGuard, tcpGuard } from '../../../../../main/api/http/guard.ts';
 const guard = tcpGuard({ host: '127.0.0.1', port: 4000, token: 'secret' });
 const from = (headers: Record<string, string>): IncomingMessage => ({ headers }) as unknown as IncomingMessage;
 
-test('only the names of this listener are its Host', () => {
+test('only this listener’s names are accepted as Host', () => {
   for (const host of ['127.0.0.1:4000', 'localhost:4000', 'LOCALHOST:4000', '[::1]:4000'])
     guard.checkSource(from({ host }));
   for (const host of ['', '127.0.0.1', '127.0.0.1:4001', 'localhost.evil:4000', '127.0.0.2:4000']) {
@@ -14,7 +14,7 @@ test('only the names of this listener are its Host', () => {
   }
 });
 
-test('an Origin is ours or refused, null too', () => {
+test('a foreign or null Origin is rejected', () => {
   const host = '127.0.0.1:4000';
   guard.checkSource(from({ host, origin: 'http://localhost:4000' }));
   for (const origin of [
@@ -29,7 +29,7 @@ test('an Origin is ours or refused, null too', () => {
   }
 });
 
-test('a token is whole and exact', () => {
+test('the token must match exactly', () => {
   guard.checkToken(from({ authorization: 'Bearer secret' }));
   for (const authorization of ['', 'Bearer', 'Bearer ', 'Bearer secre', 'Bearer secrets', 'secret', 'Basic secret']) {
     assert.throws(() => guard.checkToken(from({ authorization })), { code: 'UNAUTHORIZED' });
@@ -37,7 +37,7 @@ test('a token is whole and exact', () => {
   assert.throws(() => guard.checkGivenToken(undefined), { code: 'UNAUTHORIZED' });
 });
 
-test('a listener on all addresses takes no invented name', () => {
+test('a listener on all addresses rejects unknown host names', () => {
   assert.throws(
     () => tcpGuard({ host: '0.0.0.0', port: 1, token: 't' }).checkSource(from({ host: 'evil.example:1' })),
     { code: 'FORBIDDEN' },

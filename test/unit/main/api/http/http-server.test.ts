@@ -1,4 +1,4 @@
-/** How long a connection may be silent, and who has to speak. */
+/** Idle timeouts and connection handling. */
 import assert from 'node:assert/strict';
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
@@ -12,7 +12,7 @@ import { openListener } from '../../../../../main/api/http/listener.ts';
 import { filesToSpare } from '../../../../../main/api/socket/open-files.ts';
 import { TIMEOUT } from '../../../../patience.ts';
 
-/** Longer than a busy machine keeps a process waiting. */
+/** Longer than the scheduling delays of a busy machine. */
 const IDLE_MS = 1_500;
 const REPORT = { partitions: 1, exchanged: 1, differing: 0, repaired: 0 };
 
@@ -38,13 +38,13 @@ async function withServer(
   }
 }
 
-test('AE-11 a repair longer than a connection’s silence is answered', () =>
+test('AE-11 a repair may take longer than the idle timeout', () =>
   withServer(async (port) => {
     const answer = await fetch(`http://127.0.0.1:${port}/v1/repair`, { method: 'POST' });
     assert.deepEqual(await answer.json(), REPORT);
   }));
 
-test('CL-184 who reads after a large body still gets the answer', TIMEOUT, () =>
+test('CL-184 a client that reads only after uploading gets the error', TIMEOUT, () =>
   withServer(async (port) => {
     const body = Buffer.alloc(32 * 1024 * 1024);
     for (const target of [
@@ -95,7 +95,7 @@ test('SC-4 a client that stops midway is cut off', TIMEOUT, () =>
   }),
 );
 
-test('SC-151 an answer that cannot be sent ends its connection alone', TIMEOUT, async () => {
+test('SC-151 an unsendable response closes only its own connection', TIMEOUT, async () => {
   const unexpected: unknown[] = [];
   const listener = await openListener({
     listen: { host: '127.0.0.1', port: 0 },
@@ -104,7 +104,7 @@ test('SC-151 an answer that cannot be sent ends its connection alone', TIMEOUT, 
     onUnexpected: (error) => unexpected.push(error),
     serve: () => ({
       request(request, response) {
-        // No body of a known length has trailers.
+        // A response with a Content-Length cannot have trailers.
         if (request.url === '/unsendable') response.setHeader('Trailer', 'X-Count');
         return Promise.reject(new ApiError('NOT_FOUND', 'nothing here'));
       },
@@ -139,7 +139,7 @@ test('SC-150 each of 1,500 connections at once is answered', TIMEOUT, async () =
       const answers = await Promise.all(
         Array.from({ length: crowd }, () => {
           const socket = connect(port, '127.0.0.1');
-          // Clients that are sent away count as well: nobody waits for them.
+          // Count rejected clients too, so that the test does not wait for them.
           socket.once('close', count);
           socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
           return text(socket).catch(String);
@@ -155,7 +155,7 @@ test('SC-150 each of 1,500 connections at once is answered', TIMEOUT, async () =
   );
 });
 
-test('SC-150 connections leave files for the store and the team', () => {
+test('SC-150 connections leave file descriptors for the store and peers', () => {
   assert.deepEqual(
     [1_024, 4_096, 20_000, Infinity].map((limit) => filesToSpare(limit)),
     [512, 2_048, 17_952, Infinity],

@@ -1,4 +1,6 @@
-/** How long the rest of a refused body is read. A file of its own: other tests leave timers that the mocked clock takes for its own. */
+/**
+ * Draining a rejected body. This is a separate file, because timers left by other tests would confuse the mocked clock.
+ */
 import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage } from 'node:http';
@@ -6,7 +8,10 @@ import { mock, test } from 'node:test';
 import { setImmediate as turnOfLoop } from 'node:timers/promises';
 import { discard } from '../../../../../main/api/http/exchange.ts';
 
-/** @param looks Before each of the first so many, some more has come. @returns the look at which the connection was closed. */
+/**
+ * @param looks The number of checks before which more data arrives. @returns the check at which the connection was
+ * closed.
+ */
 async function closedAt(looks: number): Promise<number> {
   mock.timers.enable({ apis: ['setTimeout'] });
   try {
@@ -30,6 +35,6 @@ async function closedAt(looks: number): Promise<number> {
   }
 }
 
-test('CL-184 a refused body is read on while it comes, for half a minute', async () => {
+test('CL-184 a rejected body is drained for up to half a minute', async () => {
   assert.deepEqual([await closedAt(0), await closedAt(5), await closedAt(100)], [1, 6, 16]);
 });

@@ -1,4 +1,3 @@
-/** WN-232: what a browser keeps of the window's files. */
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -8,7 +7,7 @@ import { test } from 'node:test';
 import { serveFiles } from '../../../../../main/api/http/static-files.ts';
 import { removeDir, temporaryDir } from '../../../../cluster/member-harness.ts';
 
-test('WN-232 a browser keeps only files named by their contents', async () => {
+test('WN-232 only content-hashed files are cacheable', async () => {
   const root = await temporaryDir();
   await mkdir(join(root, 'assets'));
   for (const name of ['index.html', 'assets/first-D_b3L2-B.js', 'assets/plain.js', 'other-D_b3L2-B.js'])

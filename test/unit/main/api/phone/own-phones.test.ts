@@ -1,4 +1,4 @@
-/** The whole way of a phone, from its code to the end of its key, over a real listener on 127.0.0.1. */
+/** A phone's life cycle from code to revocation, over a real listener on 127.0.0.1. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -95,7 +95,7 @@ async function comeIn(
   return { port: wayOf(url).port, cookie: set.split(';')[0] ?? '', phoneId };
 }
 
-/** What the socket says to a call, or the code with which it was closed. */
+/** Returns the socket's response to a call, or its close code. */
 async function callOver(port: number, headers: Readonly<Record<string, string>>): Promise<unknown> {
   const socket = new WebSocket(`ws://${hostOf(port)}/v1/socket`, { headers });
   try {
@@ -136,7 +136,7 @@ test('PH-3 a code lets one phone in, once, within ten minutes', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 a phone is out at once, with its page open', TIMEOUT, () =>
+test('PH-4 removing a phone closes its open page immediately', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie, phoneId } = await comeIn(phones);
     await comeIn(phones, 'Another');
@@ -164,7 +164,7 @@ test('PH-4 a phone is out at once, with its page open', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 a disk that does not forget a key is spoken of', TIMEOUT, () =>
+test('PH-4 a revocation that cannot be saved is reported', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie, phoneId } = await comeIn(phones);
     desk.isDiskFull = true;
@@ -174,7 +174,7 @@ test('PH-4 a disk that does not forget a key is spoken of', TIMEOUT, () =>
   }),
 );
 
-test('PH-5 a key lasts over restarts, for 30 days and one team', TIMEOUT, () =>
+test('PH-5 a key survives restarts, but not 30 idle days or another team', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie } = await comeIn(phones);
     await phones.stop();
@@ -212,7 +212,7 @@ test('PH-5 a page that stays open for months keeps its key', TIMEOUT, () =>
       ),
     );
 
-    // The computer was asleep for a month, and the socket has not noticed yet.
+    // Simulates a month of sleep with the socket still open.
     desk.wallMs += KEY_IDLE_MS;
     const closed = once(page, 'close');
     desk.tell({ type: 'members' });
@@ -248,7 +248,7 @@ test('PH-6 only its own address is served, and no other route', TIMEOUT, () =>
   }),
 );
 
-test('PH-7 ten wrong codes end the tries of an address', TIMEOUT, () =>
+test('PH-7 ten wrong codes block an address', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
     const way = wayOf((await phones.add({ name: 'One' })).url);
     const wrong = { ...way, code: 'guessed' };
@@ -266,7 +266,7 @@ test('PH-7 one address cannot take all connections', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 a key that the disk did not forget goes at the end', TIMEOUT, async () => {
+test('PH-4 an unsaved revocation is saved at shutdown', TIMEOUT, async () => {
   const desk = new Desk();
   const phones = await desk.start();
   const { phoneId } = await comeIn(phones);

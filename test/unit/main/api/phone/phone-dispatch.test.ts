@@ -36,7 +36,7 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
   return { dispatch, asked, tell: (event: ApiEvent) => handlers.forEach((handler) => handler(event)) };
 }
 
-test('PH-2 a phone can call what its list names, and nothing else', async () => {
+test('PH-2 a phone can make only the calls declared for phones', async () => {
   const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [] });
   const phone = phoneDispatch(dispatch, 'Ada’s phone', () => true);
   const refused: string[] = [];
@@ -84,7 +84,7 @@ test('PH-2 a phone can call what its list names, and nothing else', async () => 
   ]);
 });
 
-test('PH-2 answers do not say how the computer is set up', async () => {
+test('PH-2 results do not reveal the computer’s setup', async () => {
   const member = {
     name: 'Front desk',
     machine: 'a1',
@@ -97,7 +97,7 @@ test('PH-2 answers do not say how the computer is set up', async () => {
   assert.doesNotMatch(answers, /home|192\.168|127\.0|a1|cellar/);
 });
 
-test('PH-2 a refusal does not name the file that a disk refuses', async () => {
+test('PH-2 a disk error does not reveal the file’s path', async () => {
   const failing = {
     call: () => Promise.reject(new ApiError('STORE_READ_ONLY', DISK_FULL)),
     onEvent: () => () => undefined,
@@ -108,7 +108,7 @@ test('PH-2 a refusal does not name the file that a disk refuses', async () => {
   });
 });
 
-test('PH-4 a key that is taken back during a call gets no answer', async () => {
+test('PH-4 a key revoked during a call gets no result', async () => {
   let isLetIn = true;
   const { dispatch, asked, tell } = fakeDispatch();
   const phone = phoneDispatch(dispatch, 'Ada’s phone', () => isLetIn);

@@ -1,4 +1,4 @@
-/** The cost of a client that hangs, over a way that tells nobody how much it holds. */
+/** Flow control for a hung client on a transport without backpressure. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, ServerFrame } from '../../../../../main/contract/index.ts';
@@ -55,7 +55,7 @@ test('WN-18 a hanging window gets few events and one notice', async () => {
   assert.equal(sent.length, UNTAKEN_MAX + 1 + 1 + 10, 'and from then on it is told of everything');
 });
 
-test('WN-18 a client cannot have taken events never sent', () => {
+test('WN-18 a client cannot acknowledge events that were never sent', () => {
   const { receive, happen, sent } = session(UNTAKEN_MAX);
   happen(10);
   for (const taken of [11, Number.MAX_SAFE_INTEGER, -1, 1.5, '3', null]) receive({ taken });
@@ -73,7 +73,7 @@ test('WN-18 a bounded connection needs no acknowledgements', () => {
   assert.equal(sent.length, 10_000);
 });
 
-test('WN-18 the shell keeps up, and says so', () => {
+test('WN-18 the desktop shell acknowledges its events', () => {
   const { receive, happen, sent, missed } = session(UNTAKEN_MAX);
   let handler: (data: unknown) => void = () => undefined;
   const port = {

@@ -1,1 +1,0 @@
-export { PHONE_CALL_NAMES } from '../calls.ts';

@@ -1,1 +1,0 @@
-export { transferCalls } from '../../test/unit/main/api/transfer-calls.ts';
