@@ -36,7 +36,6 @@ const DECLARED = {
 /** If a call is in the contract but no feature declares it, the compiler names the missing property here. */
 type SchemaOf<Name extends CallName> = Pick<typeof DECLARED, CallName>[Name]['params'];
 
-
 export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf<Name>> } = DECLARED;
 
 export function isCallName(name: unknown): name is CallName {
@@ -45,6 +44,3 @@ export function isCallName(name: unknown): name is CallName {
 
 export const CALL_NAMES: readonly CallName[] = Object.keys(CALLS).filter(isCallName);
 export const PHONE_CALL_NAMES: readonly CallName[] = CALL_NAMES.filter((name) => CALLS[name].phone !== undefined);
-export const PARAMS = Object.fromEntries(CALL_NAMES.map((name) => [name, CALLS[name].params])) as {
-  readonly [Name in CallName]: SchemaOf<Name>;
-};
