@@ -34,8 +34,7 @@ import { tags } from '@lezer/highlight';
 import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
 import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
-import { splicesBetween } from '../../../main/shared/merge/difference.ts';
-import { shownOffset, toKept, toShown } from '../text/line-ends.ts';
+import { shownOffset, shownSplices, toKept, toShown } from '../text/line-ends.ts';
 import FindBar from './FindBar.svelte';
 import { firstPlaceOf, TextFind } from './text-find.svelte.ts';
 import { markdownSupport } from '../notes/editor-syntax.ts';
@@ -117,7 +116,7 @@ export class TextEditor {
     this.#shown = next;
     if (next.text === before) return;
     const { state } = this.#view;
-    const changes = state.changes([...splicesBetween(this.#text(), toShown(next.text))]);
+    const changes = state.changes([...shownSplices(this.#text(), toShown(next.text))]);
     this.#telling = false;
     this.#view.dispatch({ changes, selection: laidOver(state, changes) });
     this.#telling = true;

@@ -3,6 +3,7 @@
  * Edits are mapped onto the stored text, so untouched line endings are preserved.
  */
 import { changesOf, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
+import { splicesBetween } from '../../../main/shared/merge/difference.ts';
 
 const BREAK = /\r\n?|\n/g;
 
@@ -24,6 +25,15 @@ export function toKept(kept: string, splices: readonly Splice[]): Changes {
     };
   });
   return changesOf(kept, moved);
+}
+
+/**
+ * The splices that update the editor's text. A merge can add a line break after the last line. A plain line diff would
+ * then replace that line, and move a cursor in it to the next line.
+ */
+export function shownSplices(before: string, after: string): readonly Splice[] {
+  if (before === '' || before.endsWith('\n') || !after.endsWith('\n')) return splicesBetween(before, after);
+  return [...splicesBetween(before, after.slice(0, -1)), { from: before.length, to: before.length, insert: '\n' }];
 }
 
 /** Maps an offset in the stored text to the editor's text. */
