@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { t } from './messages.ts';
+
   interface Props {
     /** The keys of one shortcut, such as `['Mod', 'S']`. `Mod` is Ctrl, or ⌘ on a Mac. */
     keys: readonly string[];
@@ -10,7 +12,7 @@
 </script>
 
 <span class="keys">
-  {#each shown as key, index (index)}<kbd>{key}</kbd>{/each}
+  {#each shown as key, index (index)}<kbd>{t('keyCap', { key })}</kbd>{/each}
 </span>
 
 <style>

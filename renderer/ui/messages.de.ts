@@ -77,5 +77,17 @@ export default {
     days: '{ $count } Tg.',
     atTime: 'um { $time }',
     onDay: 'am { $day }',
+    keyCap: `{ $key ->
+      [Ctrl] Strg
+      [Shift] Umschalt
+      [Del] Entf
+      [Home] Pos1
+      [End] Ende
+      [PgUp] Bild↑
+      [PgDn] Bild↓
+      [Space] Leertaste
+      [Backspace] Rücktaste
+     *[other] { $key }
+    }`,
   },
 } satisfies Translation<typeof t>;

@@ -74,4 +74,16 @@ export const t = translator('ui', {
   days: '{ $count } d',
   atTime: 'at { $time }',
   onDay: 'on { $day }',
+  keyCap: `{ $key ->
+    [Ctrl] Ctrl
+    [Shift] Shift
+    [Del] Del
+    [Home] Home
+    [End] End
+    [PgUp] PgUp
+    [PgDn] PgDn
+    [Space] Space
+    [Backspace] Backspace
+   *[other] { $key }
+  }`,
 });

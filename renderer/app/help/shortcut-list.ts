@@ -2,7 +2,7 @@
  * The keyboard shortcuts shown in the help. `completeness.test.ts` checks the keys against the handlers in the source,
  * and each `command` against the palette.
  */
-/* eslint-disable ringleaf/no-bare-text -- Key names are not translated. */
+/* eslint-disable ringleaf/no-bare-text -- `Kbd` translates the key names. */
 import { ALL_SCREENS, SCREENS } from '../../context/screens.ts';
 import { t } from './messages.ts';
 
