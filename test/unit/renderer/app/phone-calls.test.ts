@@ -1,4 +1,4 @@
-/** Two lists that have to agree: what the screens of a phone ask for, and what a phone may ask for. */
+/** The calls that a phone's screens make must be exactly the calls declared with `phone`. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { isCallName, PHONE_CALL_NAMES } from '../../../../main/api/calls.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
-/** Screens and dialogs to which nothing leads on a phone. */
+/** Screens and dialogs that cannot be opened on a phone. */
 const ELSEWHERE = new RegExp(
   `^renderer/features/(${[
     'diagnostics/.*',
@@ -16,7 +16,7 @@ const ELSEWHERE = new RegExp(
     'history/(TrashView|GoBackDialog)',
   ].join('|')})\\.svelte$`,
 );
-/** Modules of the phone's screens ask for these on computers alone: for what was merged by itself, for letting devices in, to make, rename or keep a folder as a whole, and for addresses of files. */
+/** Calls that modules shared with the phone make only on a computer. */
 const ON_COMPUTERS = [
   'activity',
   'answerDoor',
@@ -33,12 +33,12 @@ const ON_COMPUTERS = [
 const IMPORTED = /\bimport (?!type\b)[^;]*?'(\.[^']+\.(?:ts|svelte))'|\bimport\('(\.[^']+)'\)/g;
 const CALLED = /\b(?:client|api)\.(\w+)\(/gi;
 
-/** The sources of the window that a phone can come to, from its first page on. */
+/** The sources that a phone can load, found by following imports from the entry point. */
 function sourcesOnPhone(): readonly string[] {
   const texts = new Map<string, string>();
   const waiting = ['renderer/main.ts'];
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
-    if (texts.has(file) || ELSEWHERE.test(file) || !file.startsWith('renderer/')) continue;
+    if (texts.has(file) || ELSEWHERE.test(file) || !/^(renderer|main\/shared)\//.test(file)) continue;
     const text = readFileSync(join(ROOT, file), 'utf8');
     texts.set(file, text);
     for (const [, fixed, later] of text.matchAll(IMPORTED)) waiting.push(join(dirname(file), fixed ?? later ?? ''));
