@@ -93,7 +93,7 @@ async function prefixSearch(): Promise<void> {
         tookMs[Math.ceil(share * tookMs.length) - 1]?.toFixed(1),
       );
       console.log(
-        `search by prefix in ${KEYS} keys, a page of ${SEARCH_LIMIT} over HTTP, ${count} members: median ${median} ms, p99 ${p99} ms, worst ${worst} ms (${cpu} ms of CPU each)`,
+        `search by prefix in ${KEYS} keys, a page of ${SEARCH_LIMIT} over HTTP, ${count} members: p50 ${median} ms, p99 ${p99} ms, worst ${worst} ms (${cpu} ms of CPU each)`,
       );
     } finally {
       await Promise.all(members.map((member) => member.kill()));

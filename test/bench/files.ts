@@ -18,7 +18,8 @@ import { freePort, startTeam, until, type RunningMember } from '../cluster/membe
 const MEBIBYTE = 1024 * 1024;
 const MEBIBYTES_DEFAULT = 1_024;
 const FILE = '/v1/buckets/bench/keys/film';
-const PEOPLE_EVERY_MS = 50;
+/** The pause between the requests of each of two clients that run during the transfer. */
+const PEOPLE_EVERY_MS = Number(process.env['RINGLEAF_BENCH_PAUSE_MS'] ?? 50);
 const MEMORY_EVERY_MS = 200;
 const QUIET_MS = 5_000;
 const SSHD_EMPTY = '/run/sshd';

@@ -2,7 +2,7 @@
  * `npm run bench:search [KEYS…]`: measures the search index over that many 1 KiB records. Query time is the CPU time of
  * all threads in the best of several rounds, which approximates latency on an idle machine.
  *
- * Targets: p95 of 50 ms, at most 100 MB of memory, changes searchable within a second, and an index smaller than the
+ * Targets: p99 of 50 ms, at most 100 MB of memory, changes searchable within a second, and an index smaller than the
  * data.
  */
 import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
@@ -116,7 +116,7 @@ async function measure(keys: number): Promise<void> {
   );
   for (const { name, rounds } of times) {
     const best = (of: number): string => Math.min(...rounds.map((round) => quantile(round, of))).toFixed(1);
-    console.log(`  ${name.padEnd(30)} median ${best(0.5)}, 95 of 100 ${best(0.95)} ms`);
+    console.log(`  ${name.padEnd(30)} p50 ${best(0.5)}, p99 ${best(0.99)} ms`);
   }
 }
 

@@ -129,7 +129,7 @@ async function scrolling(page: Page): Promise<void> {
 
 function tell(what: string, times: readonly number[]): void {
   console.log(
-    `  ${what.padEnd(42)} median ${median(times).toFixed(1)}, 95 of 100 ${quantile(times, 0.95).toFixed(1)}, most ${Math.max(...times).toFixed(0)} ms`,
+    `  ${what.padEnd(42)} p50 ${median(times).toFixed(1)}, p99 ${quantile(times, 0.99).toFixed(1)} ms`,
   );
 }
 

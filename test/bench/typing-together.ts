@@ -57,10 +57,10 @@ try {
   console.log(
     `${(ROUNDS * KEYSTROKES_A_ROUND).toLocaleString('en')} letters each                                         relay    Ringleaf    ratio   wanted`,
   );
-  line('a key to a teammate’s screen, ms, median', median(floor), median(typed), '< 300');
-  line('the same, 99 of 100', quantile(floor, 0.99), quantile(typed, 0.99), '< 300');
-  line('in an item of a checklist, median', median(floor), median(listed), '< 300');
-  line('the same, 99 of 100', quantile(floor, 0.99), quantile(listed, 0.99), '< 300');
+  line('a key to a teammate’s screen, ms, p50', median(floor), median(typed), '< 300');
+  line('the same, p99', quantile(floor, 0.99), quantile(typed, 0.99), '< 300');
+  line('in an item of a checklist, p50', median(floor), median(listed), '< 300');
+  line('the same, p99', quantile(floor, 0.99), quantile(listed, 0.99), '< 300');
 } finally {
   await browser.close();
   relay.close();

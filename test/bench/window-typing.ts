@@ -72,8 +72,8 @@ export async function typing(newPage: () => Promise<Page>, open: (key: string) =
     const gate = await LinkGate.before(page);
     await page.goto(open(key));
     const typed = await type(page, field);
-    line(`keystroke, ms, median; ${what}`, median(floor.each), median(typed.each), '< 33');
-    line(`keystroke, ms, 95 of 100; ${what}`, quantile(floor.each, 0.95), quantile(typed.each, 0.95), '< 50');
+    line(`keystroke, ms, p50; ${what}`, median(floor.each), median(typed.each), '< 33');
+    line(`keystroke, ms, p99; ${what}`, quantile(floor.each, 0.99), quantile(typed.each, 0.99), '< 50');
     line(`a key held down, ms each; ${what}`, floor.held, typed.held, '< 33');
     if (key === RECORDS[0]?.key) await unanswered(page, gate, field, median(typed.each));
     await page.context().close();
@@ -84,7 +84,7 @@ export async function typing(newPage: () => Promise<Page>, open: (key: string) =
 async function unanswered(page: Page, gate: LinkGate, field: string, answered: number): Promise<void> {
   for (const call of ['get', 'put', 'placement', 'status', 'members', 'keys'] as const) gate.hold(call);
   const typed = await type(page, field);
-  line('the same while nothing is answered, median', answered, median(typed.each), 'ratio 1');
+  line('the same while nothing is answered, p50', answered, median(typed.each), 'ratio 1');
 }
 
 interface Typed {

@@ -192,8 +192,8 @@ async function records(of: Browser): Promise<void> {
     }
     await page.context().close();
   }
-  line('a record after the click, ms, median; the first', median(floors), median(firsts), '< 30');
-  line('a record after the click, ms, median; others', median(floors), median(laters), '< 30');
+  line('a record after the click, ms, p50; the first', median(floors), median(firsts), '< 30');
+  line('a record after the click, ms, p50; others', median(floors), median(laters), '< 30');
 }
 
 /** Time from the click event, which excludes mouse movement, to the frame that shows the text. */
@@ -258,8 +258,8 @@ async function scrolling(of: Browser): Promise<void> {
     ['while pages come', coming],
     ['all rows there', loaded],
   ] as const) {
-    line(`frame of scrolling, ms, median; ${name}`, quantile(floor, 0.5), quantile(frames, 0.5), '16.7');
-    line(`frame of scrolling, ms, 99 of 100; ${name}`, quantile(floor, 0.99), quantile(frames, 0.99), '16.7');
+    line(`frame of scrolling, ms, p50; ${name}`, quantile(floor, 0.5), quantile(frames, 0.5), '16.7');
+    line(`frame of scrolling, ms, p99; ${name}`, quantile(floor, 0.99), quantile(frames, 0.99), '16.7');
   }
 }
 
@@ -326,8 +326,8 @@ async function searching(of: Browser): Promise<void> {
     times.push(await page.evaluate(timeSearch, prefix));
   }
   await page.context().close();
-  line('prefix search, ms, median (floor: the answer)', median(floors), median(times), '< 100');
-  line('prefix search, ms, 95 of 100', quantile(floors, 0.95), quantile(times, 0.95), '< 100');
+  line('prefix search, ms, p50 (floor: the answer)', median(floors), median(times), '< 100');
+  line('prefix search, ms, p99', quantile(floors, 0.99), quantile(times, 0.99), '< 100');
 }
 
 /** Runs in the page: enters the prefix and waits until only matching rows are painted. */
