@@ -2,6 +2,8 @@
  * Changes some fields of a JSON record. The rest of its text stays byte for byte, and the write replaces only the
  * version that it was based on, so concurrent edits are merged or kept as siblings.
  */
+import { createHash } from 'node:crypto';
+import { WRITE_ID_REUSED } from '../../p2p/write-id.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Api, FieldPatch, Params, PatchResult, ReadResult, KeyName } from '../contract/index.ts';
 import { readRecord, withField } from '../shared/fields/record.ts';
@@ -41,16 +43,34 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   const text = changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), base.text);
   const context = seen === undefined || fields.every(holds) ? base.context : seen.context;
   const contentType = read.siblings[0]?.contentType || 'application/json';
-  const write = await api.put({
-    ...options,
-    bucket,
-    key,
-    value: text,
-    encoding: 'utf8',
-    contentType,
-    ...(context !== '' && { context }),
-  });
-  return { ...result, text, context: write.context, write };
+  /** @param identity Together with the caller's write id, identifies the write across retries. */
+  const save = async (value: string, identity: unknown): Promise<PatchResult> => {
+    const write = await api.put({
+      ...options,
+      ...(options.writeId !== undefined && { writeId: digest([options.writeId, identity]) }),
+      bucket,
+      key,
+      value,
+      encoding: 'utf8',
+      contentType,
+      ...(context !== '' && { context }),
+    });
+    return { ...result, text: value, context: write.context, write };
+  };
+
+  // A retry may be based on a newer version, and so produce another text. Conditions make it safe to write that text.
+  if (isConditional) return save(text, text);
+  try {
+    return await save(text, fields);
+  } catch (error) {
+    if (!(error instanceof Error && error.message === WRITE_ID_REUSED)) throw error;
+    // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
+    return save(base.text, base.context);
+  }
+}
+
+function digest(parts: readonly unknown[]): string {
+  return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
 }
 
 const queues = new WeakMap<object, Map<string, Promise<unknown>>>();

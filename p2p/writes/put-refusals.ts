@@ -6,6 +6,7 @@ import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { PutRequest } from './put-request.ts';
+import { WRITE_ID_REUSED } from '../write-id.ts';
 
 /** @param before The stored object, which does not already contain this write. */
 export function refusalOf(
@@ -15,10 +16,7 @@ export function refusalOf(
   team: TeamState,
 ): Refusal | undefined {
   const { ref, value, seen } = request;
-  if (isReused(before, request)) {
-    const message = 'the Idempotency-Key was given to another write of this key already; each write needs a new one';
-    return { kind: 'bad-request', code: 'BAD_REQUEST', message };
-  }
+  if (isReused(before, request)) return { kind: 'bad-request', code: 'BAD_REQUEST', message: WRITE_ID_REUSED };
   const { objectBytesMax, siblingsMax } = kernel.config;
   // A last-writer-wins write replaces all existing siblings.
   const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;

@@ -3,8 +3,6 @@ import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
 
-export { NOTHING_READ, readHistory, readKey } from '../../main/shared/reads.ts';
-
 /** Asks the member to merge the siblings now, and reads again if that succeeds. */
 export async function merged(
   client: Pick<Client, 'get' | 'mergeItself'>,

@@ -12,7 +12,7 @@ import type { Client } from '../client/client.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
 import { hasTwin, notesNaming, textOf, type Carried, type Moved } from './relink-moved.ts';
 import { copyRecord, moveRecord, type Copied } from './moving.ts';
-import { readKey } from '../client/reading.ts';
+import { readKey } from '../../main/shared/reads.ts';
 import { deleteOrHere } from '../client/writing.ts';
 import { linksIn, isFile } from '../../main/shared/links/attachments.ts';
 

@@ -6,7 +6,8 @@ import type { KeyName, ReadResult, Sibling } from '../../main/contract/index.ts'
 import { newWriteId } from '../../main/shared/write-id.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { messageOf, type Client } from '../client/client.ts';
-import { readKey, readTarget } from '../client/reading.ts';
+import { readKey } from '../../main/shared/reads.ts';
+import { readTarget } from '../client/reading.ts';
 import { commonOf } from '../client/sibling.ts';
 import { deleteOrHere, putOrHere } from '../client/writing.ts';
 import { APART } from '../../p2p/write-id.ts';

@@ -8,7 +8,7 @@ import type { Client } from '../client/client.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
 import { mapLimit } from '../../main/shared/each-limit.ts';
 import { questionOf } from '../../main/shared/question.ts';
-import { readKey } from '../client/reading.ts';
+import { readKey } from '../../main/shared/reads.ts';
 import { asText } from '../client/sibling.ts';
 import { putOrHere } from '../client/writing.ts';
 

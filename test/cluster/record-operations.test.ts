@@ -45,6 +45,15 @@ test('TB-40 PATCH and ringleaf patch change single fields', TIMEOUT, async () =>
   assert.equal((await read('scope')).text, expected);
 });
 
+test('TB-40 a retried PATCH does not undo a later one', TIMEOUT, async () => {
+  await write('drill', 'application/json', '{"room":"A"}');
+  for (const room of ['B', 'C', 'B']) {
+    const request = { headers: { 'idempotency-key': `to-${room}` }, body: JSON.stringify({ set: { room } }) };
+    assert.equal((await answered(() => ada().ask('PATCH', `${KEYS}/drill`, request))).status, 200);
+  }
+  assert.equal((await read('drill')).text, '{"room":"C"}');
+});
+
 test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
   await write('lamp', 'application/json', '{"a":1}');
   for (const [body, cause] of [

@@ -11,7 +11,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { CopiesLookup } from './copies-lookup.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import { readKey } from '../../client/reading.ts';
+  import { readKey } from '../../../main/shared/reads.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -2,7 +2,7 @@
 import type { WriteResult } from '../../../main/contract/index.ts';
 import { jsonFault, languageOf } from '../../../main/shared/content-type.ts';
 import { messageOf } from '../../client/client.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { declaredAs } from '../../client/sibling.ts';
 import { Autosave } from './autosave.ts';
 import type { EntryContext } from './entry-context.ts';

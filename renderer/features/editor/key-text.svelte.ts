@@ -1,7 +1,7 @@
 /** The text of an open key: the versions that were read, the edits on top of them, and their merge. It does no I/O. */
 import type { ReadResult, Sibling } from '../../../main/contract/index.ts';
 import { essenceOf, guessContentType } from '../../../main/shared/content-type.ts';
-import { NOTHING_READ } from '../../client/reading.ts';
+import { NOTHING_READ } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { EditedText } from '../text/edited-text.svelte.ts';
 import { joinedChoice, joinedText } from '../text/joining.ts';

@@ -5,7 +5,7 @@
 import type { Api, KeyName } from '../../../main/contract/index.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { draftsIn, parseDraft, removeIfUnchanged, TEXT_FORMAT, type Draft, type StoredDraft } from './drafts.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { splitBom, wasSaved } from './was-saved.ts';
 import { createContext } from 'svelte';

@@ -1,6 +1,7 @@
 /** Fetches what others save in an open key and merges it into the text. The user is asked only about conflicts. */
 import type { ReadResult } from '../../../main/contract/index.ts';
-import { merged, readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
+import { merged } from '../../client/reading.ts';
 import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from './entry-draft.svelte.ts';

@@ -4,7 +4,7 @@
  */
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import type { Client } from '../../client/client.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { writerOf, writerWords } from '../../client/writer.ts';
 import type { EntryContext } from './entry-context.ts';
 

@@ -1,8 +1,8 @@
 /** The two rules that every save of the editor and the table follows: one at a time, and a retry is the same write. */
-import type { Params, WriteResult } from '../../../main/contract/index.ts';
+import type { KeyName, Params, PatchResult, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import type { Client } from '../../client/client.ts';
-import { putOrHere } from '../../client/writing.ts';
+import { putOrHere, rememberWrite } from '../../client/writing.ts';
 
 /** Runs the saves of one key in order. Concurrent saves would become siblings, a conflict between one's own edits. */
 export class SaveQueue {
@@ -27,23 +27,35 @@ export class SaveQueue {
   }
 }
 
-/** Repeats a failed put with the same write id. The first attempt may have arrived, and must not become a sibling. */
+/** Repeats a failed write with the same write id. The first attempt may have arrived, and must not become a sibling. */
 export class IdempotentWriter {
-  readonly #client: Pick<Client, 'put'>;
-  /** By key, the last put that has not succeeded. */
+  readonly #client: Pick<Client, 'put' | 'patch'>;
+  /** By key, the last write that has not succeeded. */
   readonly #unconfirmed = new Map<string, { readonly request: string; readonly writeId: string }>();
 
-  constructor(client: Pick<Client, 'put'>) {
+  constructor(client: Pick<Client, 'put' | 'patch'>) {
     this.#client = client;
   }
 
-  async put(params: Params<'put'>): Promise<WriteResult> {
+  put(params: Params<'put'>): Promise<WriteResult> {
+    return this.#withWriteId(params, (writeId) => putOrHere(this.#client, { writeId, ...params }));
+  }
+
+  patch(params: Params<'patch'>): Promise<PatchResult> {
+    return this.#withWriteId(params, async (writeId) => {
+      const result = await this.#client.patch({ writeId, ...params, fallback: true });
+      if (result.write !== undefined) rememberWrite(this.#client, params, result.write);
+      return result;
+    });
+  }
+
+  async #withWriteId<T>(params: KeyName, write: (writeId: string) => Promise<T>): Promise<T> {
     const id = JSON.stringify([params.bucket, params.key]);
     const request = JSON.stringify(params);
     const last = this.#unconfirmed.get(id);
     const writeId = last?.request === request ? last.writeId : newWriteId();
     this.#unconfirmed.set(id, { request, writeId });
-    const result = await putOrHere(this.#client, { writeId, ...params });
+    const result = await write(writeId);
     this.#unconfirmed.delete(id);
     return result;
   }

@@ -5,7 +5,7 @@
 import type { Api, KeyName, ReadResult } from '../../../main/contract/index.ts';
 import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
 import type { Draft } from './drafts.ts';
-import { readHistory } from '../../client/reading.ts';
+import { readHistory } from '../../../main/shared/reads.ts';
 
 type DraftText = Pick<Draft, 'text' | 'context' | 'saved'>;
 

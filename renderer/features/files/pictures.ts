@@ -2,7 +2,7 @@
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import { essenceOf } from '../../../main/shared/content-type.ts';
 import type { Client } from '../../client/client.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { fetchFile } from './fetch-file.ts';
 import { isPicture } from './kinds.ts';
 import { t } from './messages.ts';

@@ -7,7 +7,7 @@ import type { App } from '../../context/app.svelte.ts';
 import { deletedWords, DeletedRecords, deleteSeen, whyNotDeleted, type Deleted } from './deleted-records.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { notify } from '../../ui/notices.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { t } from './messages.ts';
 
 const AT_ONCE = 8;

@@ -14,7 +14,7 @@ import { manyChanged, momentBefore, writtenSince, type KeyWrite, type ManyChange
 import { momentWords } from '../../client/timestamps.ts';
 import { readMoment } from './read-moment.ts';
 import { isCode, messageOf } from '../../client/client.ts';
-import { readHistory, readKey } from '../../client/reading.ts';
+import { readHistory, readKey } from '../../../main/shared/reads.ts';
 
 export type BackPhase = 'choose' | 'looking' | 'review' | 'running' | 'done' | 'undoing' | 'undone';
 

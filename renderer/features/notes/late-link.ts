@@ -6,7 +6,7 @@ import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
 import type { Left } from './attaching.ts';
 import { toKept, toShown } from '../text/line-ends.ts';
 import type { Client } from '../../client/client.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { asText } from '../../client/sibling.ts';
 import { putOrHere } from '../../client/writing.ts';
 

@@ -5,7 +5,7 @@ import { destinationOf, titleOf, type WrittenTarget } from '../../../main/shared
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { questionOf } from '../../../main/shared/question.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { t } from './messages.ts';
 
 const OFFERED_MAX = 12;

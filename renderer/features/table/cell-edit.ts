@@ -2,7 +2,6 @@
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import {
   textOf,
-  withField as withRecordField,
   type FieldKind,
   type ParsedInput,
   type RecordField,
@@ -38,13 +37,4 @@ export function readCell(input: string, field: RecordField | undefined, ofColumn
   const written = parse(trimmed);
   if (written === undefined && mistyped?.pattern.test(trimmed) === true) return { fault: mistyped.message(trimmed) };
   return { written: written ?? JSON.stringify(typed) };
-}
-
-export function withField(
-  text: string,
-  _row: { readonly fields: ReadonlyMap<string, unknown> },
-  name: string,
-  written: string | undefined,
-): string {
-  return withRecordField(text, name, written);
 }

@@ -11,7 +11,7 @@ import type { Told } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion.svelte.ts';
 import { addRecords, BegunRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/notices.ts';
-import { readKey } from '../../client/reading.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
 

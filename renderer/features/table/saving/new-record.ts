@@ -10,7 +10,7 @@ import { writtenIn } from '../save-field.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
 import { eachLimit } from '../../../../main/shared/each-limit.ts';
 import { nameFault } from '../../../client/key-name.ts';
-import { readKey } from '../../../client/reading.ts';
+import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { deleteOrHere } from '../../../client/writing.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';

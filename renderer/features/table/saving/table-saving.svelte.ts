@@ -1,5 +1,5 @@
 /** Writes a table's records and tracks the last write for the table's save badge. */
-import type { ApiEvent, CopyInfo, KeyName, Params, WriteResult } from '../../../../main/contract/index.ts';
+import type { ApiEvent, CopyInfo, KeyName, Params, PatchResult, WriteResult } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import type { Unsubscribe } from '../../../client/client.ts';
 import { CopiesWatch } from '../../copies/copies-watch.ts';
@@ -48,21 +48,25 @@ export class TableSaving {
   }
 
   async put(params: Params<'put'>): Promise<WriteResult> {
+    const result = await this.#whileSaving(this.#writer.put(params));
+    this.#track(params, result);
+    return result;
+  }
+
+  async patch(params: Params<'patch'>): Promise<PatchResult> {
+    const result = await this.#whileSaving(this.#writer.patch(params));
+    if (result.write !== undefined) this.#track(params, result.write);
+    return result;
+  }
+
+  #whileSaving<T>(write: Promise<T>): Promise<T> {
     this.#writesRunning += 1;
-    try {
-      const result = await this.#writer.put(params);
-      const { bucket, key } = params;
-      this.#last = {
-        name: { bucket, key },
-        context: result.context,
-        copies: result.copies,
-        wanted: this.#last?.wanted ?? this.#app.copiesByDefault,
-      };
-      this.#copiesWatch.soon();
-      return result;
-    } finally {
-      this.#writesRunning -= 1;
-    }
+    return write.finally(() => (this.#writesRunning -= 1));
+  }
+
+  #track({ bucket, key }: KeyName, { context, copies }: WriteResult): void {
+    this.#last = { name: { bucket, key }, context, copies, wanted: this.#last?.wanted ?? this.#app.copiesByDefault };
+    this.#copiesWatch.soon();
   }
 
   #onEvent(event: ApiEvent): void {

@@ -5,7 +5,6 @@
 import { untrack } from 'svelte';
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { readKey } from '../../../client/reading.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { DraftSlot } from '../../editor/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../../editor/drafts.ts';
@@ -69,8 +68,7 @@ export class TableSession {
       if (notice !== null) tellLater(notice, step === undefined ? null : () => void editing.takeBack(step));
     };
     const editing = (this.editing = new CellEditing(table, this.mark, {
-      read: (name) => readKey(app.client, name),
-      put: (params) => this.saving.put(params),
+      patch: (params) => this.saving.patch(params),
       hold: (text) => app.moves.hold(text),
       onRetried: this.#report,
     }));

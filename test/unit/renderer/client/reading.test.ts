@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../main/contract/index.ts';
 import { CallError, type Client } from '../../../../renderer/client/client.ts';
-import { NOTHING_READ, readHistory, readOrBegin } from '../../../../renderer/client/reading.ts';
+import { NOTHING_READ, readHistory } from '../../../../main/shared/reads.ts';
+import { readOrBegin } from '../../../../renderer/client/reading.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 const failing = (code: 'QUORUM_UNREACHABLE' | 'QUARANTINED'): Client =>

@@ -11,6 +11,7 @@ const { IdempotentWriter } = await import('../../../../../renderer/features/edit
 test('LV-5 a retry reuses its write id, also after a write to another key', async () => {
   const ids: (string | undefined)[] = [];
   const writer = new IdempotentWriter({
+    patch: () => assert.fail(),
     put: ({ writeId }: Params<'put'>): Promise<WriteResult> => {
       ids.push(writeId);
       return Promise.reject(new Error('The disk is full.'));

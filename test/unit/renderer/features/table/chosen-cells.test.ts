@@ -393,7 +393,7 @@ test('TB-6 a bulk edit gives up early if the member has stopped', async () => {
     asked += 1;
     return Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf has stopped.'));
   };
-  const editing = new CellEditing(table, mark, { ...ports, read: isGone });
+  const editing = new CellEditing(table, mark, { ...ports, patch: isGone });
   mark.set(0, 1);
   mark.chooseAll();
   await editing.clear();

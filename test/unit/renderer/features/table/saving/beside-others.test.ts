@@ -12,7 +12,7 @@ test('TB-7 the next cell of a slow record overwrites nobody', async () => {
   const slow = Promise.withResolvers<undefined>();
   const editing = new CellEditing(table, mark, {
     ...ports,
-    put: (params) => slow.promise.then(() => ports.put(params)),
+    patch: (params) => slow.promise.then(() => ports.patch(params)),
   });
   await changeElsewhere('a', { n: 'theirs' });
   for (const [column, typed] of ['shelf', 'mine'].entries()) {
@@ -35,7 +35,7 @@ test('TB-8 the next cell of a record in conflict adds no version', async () => {
   const slow = Promise.withResolvers<undefined>();
   const editing = new CellEditing(table, mark, {
     ...ports,
-    put: (params) => slow.promise.then(() => ports.put(params)),
+    patch: (params) => slow.promise.then(() => ports.patch(params)),
   });
   await changeElsewhere('a', { place: 'theirs' });
   for (const [column, typed] of ['shelf', 'mine'].entries()) {
@@ -80,7 +80,7 @@ test('TB-6 an unsaved change survives any number of later changes', async () => 
   let isGone = true;
   const editing = new CellEditing(table, mark, {
     ...ports,
-    read: (name) => (isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name)),
+    patch: (name) => (isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.patch(name)),
   });
   for (const at of many.keys()) {
     mark.set(at, 1);
@@ -157,7 +157,7 @@ test('TB-8 a cell that fails after being changed again is superseded', async () 
   const { table, mark, ports, values } = await openTable({ a: { place: 'A' }, b: { place: 'B' } });
   const first = Promise.withResolvers<never>();
   const reads = [first.promise];
-  const editing = new CellEditing(table, mark, { ...ports, read: (name) => reads.shift() ?? ports.read(name) });
+  const editing = new CellEditing(table, mark, { ...ports, patch: (name) => reads.shift() ?? ports.patch(name) });
   mark.set(0, 1);
   editing.begin('Typed');
   editing.commit();
@@ -178,7 +178,7 @@ test('TB-6 an early retry loses no cell', async () => {
   const gone = (): Promise<never> => Promise.reject(new Error('Ringleaf has stopped.'));
   const editing = new CellEditing(table, mark, {
     ...ports,
-    read: (name) => (!isGone ? ports.read(name) : name.key === 'a' ? gone() : slow.promise),
+    patch: (name) => (!isGone ? ports.patch(name) : name.key === 'a' ? gone() : slow.promise),
   });
   mark.set(0, 1);
   mark.set(1, 1, true);

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
 import { readCell } from '../../../../../../renderer/features/table/cell-edit.ts';
 import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
+import { withMemberCalls } from '../../../member-calls.ts';
 import { saveField } from '../../../../../../renderer/features/table/save-field.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
@@ -51,7 +52,7 @@ test('TB-6 typed text keeps the kind of its cell', () => {
 
 function setUp(text = RECORD) {
   const api = new FakeApi([sibling('ada:1', text, JSON_TYPE)]);
-  const ports = { read: api.get, put: api.put };
+  const ports = withMemberCalls(api);
   const seen = rowOf({ key: 'k', text, context: api.read.context, siblings: 1 }) ?? assert.fail();
   return { api, ports, seen };
 }

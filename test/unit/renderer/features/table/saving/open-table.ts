@@ -3,6 +3,7 @@ import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
+import { withMemberCalls } from '../../../member-calls.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 
@@ -35,10 +36,11 @@ export async function openTable(records: Readonly<Record<string, object>>) {
   );
   await soon(async () => assert.equal(table.loading, false));
   const mark = new CellMark(table);
-  const ports = {
-    read: ({ key }: Params<'get'>) => api(key).get({ bucket: 'b', key: 'k' }),
+  const member = {
+    get: ({ key }: Params<'get'>) => api(key).get({ bucket: 'b', key: 'k' }),
     put: (params: Params<'put'>) => api(params.key).put({ ...params, key: 'k' }),
   };
+  const ports = { patch: withMemberCalls(member).patch };
   /** Simulates a remote change to fields of the current record. */
   const changeElsewhere = async (key: string, fields: object): Promise<void> => {
     const { read, put } = api(key);
@@ -62,6 +64,7 @@ export async function openTable(records: Readonly<Record<string, object>>) {
     rows,
     table,
     mark,
+    member,
     ports,
     changeElsewhere,
     values,

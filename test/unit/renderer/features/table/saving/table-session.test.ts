@@ -6,6 +6,7 @@ import { newWriteId } from '../../../../../../main/shared/write-id.ts';
 import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 import type { OpenText } from '../../../../../../renderer/context/moves.svelte.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
+import { withMemberCalls } from '../../../member-calls.ts';
 import { openTable } from './open-table.ts';
 
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
@@ -16,7 +17,7 @@ const windowIds = new WeakMap<App, string>();
 
 /** Sets up a window over these records on a device whose member has stopped. */
 async function stopped(records: Parameters<typeof openTable>[0]) {
-  const { ports, rows, values, table, changeElsewhere } = await openTable(records);
+  const { member, rows, values, table, changeElsewhere } = await openTable(records);
   table.close();
   const device = { isGone: true, comeBack: () => undefined as void };
   const backs = new Set<() => void>();
@@ -25,10 +26,10 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     for (const back of backs) back();
   };
   const get = (name: Params<'get'>) =>
-    device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name);
+    device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : member.get(name);
   const onReconnect = (back: () => void) => (backs.add(back), () => backs.delete(back));
   const app = {
-    client: { rows, get, put: ports.put },
+    client: withMemberCalls({ rows, get, put: member.put }),
     copiesByDefault: 1,
     moves: { hold: () => () => undefined },
     onEvent: () => () => undefined,
@@ -280,7 +281,7 @@ test('WN-163 a cell is saved before its record moves or is deleted', async () =>
   const texts = new Set<OpenText>();
   const editing = new CellEditing(table, mark, {
     ...ports,
-    put: (params) => answer.promise.then(() => ports.put(params)),
+    patch: (params) => answer.promise.then(() => ports.patch(params)),
     hold: (text) => (texts.add(text), () => texts.delete(text)),
   });
   mark.set(0, 1);
