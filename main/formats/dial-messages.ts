@@ -18,6 +18,3 @@ export function joinAdvicePhrase(outcome: DialOutcome, platform: string): Phrase
   return sentences(t.phrase('joinAdvice', { outcome }), ...permissionAdvice(outcome, platform));
 }
 
-export function joinAdvice(outcome: DialOutcome, platform: string): string {
-  return joinAdvicePhrase(outcome, platform).text;
-}

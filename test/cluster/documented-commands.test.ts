@@ -27,7 +27,6 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'npm run dev': 'runs until it is stopped: test/e2e/dev.test.ts',
   'npm run format': 'rewrites the sources',
   'npm run check': 'takes minutes and has no use for a member',
-  'npm run demo': 'runs until it is stopped: test/cluster/demo.test.ts',
   'ringleaf start --new-identity': 'replaces a member: test/cluster/copies.test.ts and key-protection.test.ts',
 };
 

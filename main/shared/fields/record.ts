@@ -15,7 +15,6 @@ import { kindNamed, kindOf, type FieldKind } from './kinds.ts';
 import { t } from './messages.ts';
 
 export type { FieldKind };
-export { isDay } from './kinds/date.ts';
 
 export interface RecordField {
   readonly name: string;
@@ -84,10 +83,6 @@ export function parseInput(kind: FieldKind, typed: string): ParsedInput {
   const written = input === '' && isString ? '""' : parse(input);
   return written === undefined ? { fault: mistyped?.message(input) ?? t('valueInvalid') } : { written };
 }
-
-export const numberFault = (typed: string): string | null => faultOf(parseInput('number', typed));
-export const dayFault = (typed: string): string | null => faultOf(parseInput('date', typed));
-const faultOf = (parsed: ParsedInput): string | null => ('fault' in parsed ? parsed.fault : null);
 
 /** Converts the value to another kind. Returns `undefined` if that would lose data. */
 export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {

@@ -78,7 +78,7 @@ test('every id in a title is one tested rule', () => {
   const titles = everything
     .filter((file) => file.endsWith('.test.ts'))
     .flatMap((file) =>
-      [...textOf(file).matchAll(/\b(?:test|it)\(\s*(['`])(.*?)\1,/g)].map(([, , title = '']) => title),
+      [...textOf(file).matchAll(/\b(?:test|it)\(\s*(['"`])(.*?)\1,/g)].map(([, , title = '']) => title),
     );
   const tested = new Set(titles.flatMap((title) => title.match(/\b[A-Z]{2}-\d+\b/g) ?? []));
   assert.deepEqual(

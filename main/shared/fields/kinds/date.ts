@@ -30,7 +30,7 @@ export const dateKind: ColumnKind<'date'> = {
 };
 
 /** Whether the text is a day that exists: 2026-02-30 is not. */
-export function isDay(text: string): boolean {
+function isDay(text: string): boolean {
   if (!ISO_DAY.test(text)) return false;
   const [month, day] = [Number(text.slice(5, 7)), Number(text.slice(8))];
   // Every month has 28 days. This skips the slow `Date` for most cells of a table.

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { diagnose } from '../../../../main/status/diagnose.ts';
 import type { DialOutcome, DoctorFacts } from '../../../../main/contract/doctor-facts.ts';
 import { reportOf, type Finding, type Severity } from '../../../../main/contract/doctor-report.ts';
-import { answerWords, joinAdvice, span } from '../../../../main/formats/dial-messages.ts';
+import { answerWords, joinAdvicePhrase, span } from '../../../../main/formats/dial-messages.ts';
 import { apart, changed, dialFact, memberFact, WELL } from './support.ts';
 import { english, nameList } from '../../../../main/shared/phrases.ts';
 
@@ -472,7 +472,7 @@ test('DR-15 a blocked connection names the Local Network permission on macOS onl
   const adviceOn = (platform: string, outcome: DialOutcome): readonly boolean[] =>
     [
       text(found({ ...apart(ALL, outcome), platform }, `dial-${outcome}`)),
-      joinAdvice(outcome, platform),
+      joinAdvicePhrase(outcome, platform).text,
       answerWords(outcome, platform),
     ].map((advice) => advice.includes('Local Network'));
   for (const outcome of ['timed-out', 'unreachable'] as const) {

@@ -17,9 +17,8 @@ import { pastedItems } from '../../../../../renderer/features/forms/pasted.ts';
 import {
   addField,
   convert,
-  dayFault,
   fieldNameFault,
-  numberFault,
+  parseInput,
   readRecord,
   removeField,
   renameField,
@@ -41,6 +40,11 @@ function fieldsOf(source: string): readonly RecordField[] {
 function itemsOf(source: string) {
   const parsed = parseSource(source);
   return 'root' in parsed ? (readChecklist(parsed.root) ?? assert.fail(source)) : assert.fail(parsed.fault.why);
+}
+
+function inputError(kind: 'number' | 'date', typed: string): string | null {
+  const parsed = parseInput(kind, typed);
+  return 'fault' in parsed ? parsed.fault : null;
 }
 
 test('LV-48 an array that loses its last item stays a checklist', () => {
@@ -164,11 +168,11 @@ test('FM-7 each kind of field accepts its own values', () => {
   ).map(({ kind }) => kind);
   assert.deepEqual(kinds, ['text', 'date', 'text', 'number', 'boolean', 'empty', 'json', 'json']);
   for (const number of ['0', '-1.50', '2e3', ' 7 ', '12345678901234567890'])
-    assert.equal(numberFault(number), null, number);
-  assert.match(numberFault('1,5') ?? '', /point/);
-  assert.match(numberFault('') ?? '', /Write a number/);
+    assert.equal(inputError('number', number), null, number);
+  assert.match(inputError('number', '1,5') ?? '', /point/);
+  assert.match(inputError('number', '') ?? '', /Write a number/);
   for (const typed of ['01', '1.', '.5', '+1', 'NaN', '5 kg', '0x1'])
-    assert.match(numberFault(typed) ?? '', /no number/, typed);
+    assert.match(inputError('number', typed) ?? '', /no number/, typed);
   assert.match(fieldNameFault(' ', []) ?? '', /name/);
   assert.match(fieldNameFault('a', ['a']) ?? '', /Another/);
   assert.equal(fieldNameFault('b', ['a']), null);
@@ -357,9 +361,9 @@ test('WN-133 every pasted line is added, and done items are removed in bulk', ()
 });
 
 test('WN-134 a date is typed as year, month and day', () => {
-  for (const day of ['2026-12-01', ' 2028-02-29 ', '']) assert.equal(dayFault(day), null);
+  for (const day of ['2026-12-01', ' 2028-02-29 ', '']) assert.equal(inputError('date', day), null);
   for (const typed of ['12/01/2026', '2026-02-30', '61201-02-02', '2026-12'])
-    assert.match(dayFault(typed) ?? '', /2026-12-01/);
+    assert.match(inputError('date', typed) ?? '', /2026-12-01/);
 });
 
 test('FM-9 each template opens in its own form', () => {
