@@ -17,4 +17,3 @@ export function answerWords(outcome: DialOutcome, platform: string = process.pla
 export function joinAdvicePhrase(outcome: DialOutcome, platform: string): Phrase {
   return sentences(t.phrase('joinAdvice', { outcome }), ...permissionAdvice(outcome, platform));
 }
-

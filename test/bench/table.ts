@@ -128,9 +128,7 @@ async function scrolling(page: Page): Promise<void> {
 }
 
 function tell(what: string, times: readonly number[]): void {
-  console.log(
-    `  ${what.padEnd(42)} p50 ${median(times).toFixed(1)}, p99 ${quantile(times, 0.99).toFixed(1)} ms`,
-  );
+  console.log(`  ${what.padEnd(42)} p50 ${median(times).toFixed(1)}, p99 ${quantile(times, 0.99).toFixed(1)} ms`);
 }
 
 /* The functions below run in the page. */

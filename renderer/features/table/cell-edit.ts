@@ -1,11 +1,6 @@
 /** Converts between a field and the text in a cell editor. */
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
-import {
-  textOf,
-  type FieldKind,
-  type ParsedInput,
-  type RecordField,
-} from '../../../main/shared/fields/record.ts';
+import { textOf, type FieldKind, type ParsedInput, type RecordField } from '../../../main/shared/fields/record.ts';
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
 
 /** The text that the cell editor starts with. */
