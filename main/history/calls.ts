@@ -56,7 +56,6 @@ export const HISTORY_CALLS = defineCalls<WriteHost>()({
   undelete: {
     params: v.strictObject(keyName),
     http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/undelete', query: {} },
-    phone: true,
     handle: (host, name) => undelete(recordApi(host), name),
   },
   restoreVersion: {

@@ -147,7 +147,7 @@ describe('bad input', () => {
     ['no base64url', 'PUT', `${K}/k`, 400, 'BAD_REQUEST', { 'x-causal-context': '!' }],
     ['empty context', 'PUT', `${K}/k`, 400, 'BAD_REQUEST', { 'x-causal-context': '' }],
     ['unknown path', 'GET', '/v1/nothing', 404, 'NOT_FOUND'],
-    ['unknown method', 'PATCH', `${K}/k`, 405, 'METHOD_NOT_ALLOWED'],
+    ['unknown method', 'POST', `${K}/k`, 405, 'METHOD_NOT_ALLOWED'],
     ['OPTIONS', 'OPTIONS', `${K}/k`, 405, 'METHOD_NOT_ALLOWED'],
     ['team body', 'POST', '/v1/invites', 400, 'BAD_REQUEST', { 'x-body': '[1]' }],
     ['broken JSON', 'POST', '/v1/invites', 400, 'BAD_REQUEST', { 'x-body': '{' }],

@@ -80,7 +80,6 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'search',
     'status',
     'summaries',
-    'undelete',
   ]);
 });
 
