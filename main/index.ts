@@ -18,25 +18,31 @@ import {
 import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
 import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
-import { closeMove } from './desktop/quit-plan.ts';
+import { closeAction } from './desktop/quit-plan.ts';
 import { Companion } from './desktop/companion.ts';
 import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
 import { MemberLink } from './desktop/member-link.ts';
 import { exitLikeNode } from './desktop/node-exit.ts';
-import { keepForGood, sweepCopies } from './desktop/opening.ts';
+import { keepForGood, sweepCopies } from './desktop/opened-copies.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
 import { quitPage, RETRY_URL, safeModePage, SHOW_DATA_URL, unlockPage } from './desktop/pages.ts';
 import { Quitting } from './desktop/quitting.ts';
-import { type Saving, watchSaving } from './desktop/saving.ts';
+import { type Downloads, handleDownloads } from './desktop/downloads.ts';
 import { ShellLog } from './desktop/log-file.ts';
 import { TeamFiles } from './desktop/team-files.ts';
 import { Unlocking } from './desktop/unlocking.ts';
-import { folderRefusal } from './status/folder.ts';
-import { argsAnew, type Launch, launchOf } from './desktop/launch.ts';
+import { explainFolderError } from './status/folder.ts';
+import { relaunchArgs, type Launch, launchOf } from './desktop/launch.ts';
 import { MemberHost } from './desktop/member-host.ts';
 import { linkPortOf, spawnMember, systemClock } from './desktop/member-utility.ts';
-import { closeSession, hardenWebContents, isTrustedSender, registerAppScheme, serveApp } from './desktop/security.ts';
+import {
+  restrictSession,
+  hardenWebContents,
+  isTrustedSender,
+  registerAppScheme,
+  serveApp,
+} from './desktop/security.ts';
 import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './desktop/window.ts';
 import { applyLanguage } from './desktop/language.ts';
 import { t } from './desktop/messages.ts';
@@ -59,7 +65,7 @@ class Desktop {
   #pageListens = false;
   /** The entries of the Go menu, as sent by the page. */
   #screens: readonly GoMenuEntry[] = [];
-  #saving: Saving | null = null;
+  #saving: Downloads | null = null;
   /** True while the page is uploading files. */
   #isAdding = false;
   #safeModeReason: string | null = null;
@@ -75,7 +81,7 @@ class Desktop {
     this.#host = new MemberHost<MessagePortMain>({
       spawn: (events) =>
         spawnMember(
-          { file: join(built, 'member.js'), args: launch.memberArgs, onOutput: (text) => this.#log.take(text) },
+          { file: join(built, 'member.js'), args: launch.memberArgs, onOutput: (text) => this.#log.append(text) },
           events,
         ),
       clock: systemClock,
@@ -110,12 +116,12 @@ class Desktop {
 
   async start(): Promise<void> {
     applyLanguage(this.#companion.language, app.getPreferredSystemLanguages());
-    closeSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
+    restrictSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
     const changedCopies = sweepCopies(this.#copies);
     const teamFiles = new TeamFiles((params) => this.#companion.watch.readFile(params));
-    const saving = watchSaving(session.defaultSession, {
+    const saving = handleDownloads(session.defaultSession, {
       folder: () => app.getPath('downloads'),
-      troubleAt: (url) => teamFiles.troubleAt(url),
+      errorAt: (url) => teamFiles.errorAt(url),
       onProgress: (progress) => this.#toPage('ringleaf-desktop-saving', progress),
       onEnd: (saved) => this.#toPage('ringleaf-desktop-saved', saved),
       opening: {
@@ -164,7 +170,7 @@ class Desktop {
   reopen(route: string | null, link: DeepLink | null = null): void {
     this.#quitting.stay();
     // It is too late to cancel, so relaunch after exiting.
-    if (this.#quitting.allowed) app.relaunch({ args: argsAnew(process.argv.slice(1), link) });
+    if (this.#quitting.allowed) app.relaunch({ args: relaunchArgs(process.argv.slice(1), link) });
     else this.show(link === null ? route : welcomeRoute(link));
   }
 
@@ -237,7 +243,7 @@ class Desktop {
     });
     window.webContents.on('render-process-gone', (_event, { reason }) => {
       this.#onPageGone();
-      this.#log.say('error', 'The page went away.', { code: reason });
+      this.#log.write('error', 'The page went away.', { code: reason });
       if (reason !== 'clean-exit' && !window.isDestroyed()) window.reload();
     });
     window.on('close', (event) => this.#onClose(event, window));
@@ -267,7 +273,7 @@ class Desktop {
 
   #onClose(event: Electron.Event, window: BrowserWindow): void {
     const { hasTray, closeToTray } = this.#companion;
-    const move = closeMove({ hasTray, closeToTray, quitting: this.#quitting.allowed, isAdding: this.#isAdding });
+    const move = closeAction({ hasTray, closeToTray, quitting: this.#quitting.allowed, isAdding: this.#isAdding });
     if (move === 'close') return;
     event.preventDefault();
     if (move === 'hide') window.hide();
@@ -290,7 +296,7 @@ class Desktop {
   #enterSafeMode(reason: string): void {
     this.#safeModeReason = reason;
     this.#unlocking.onEnd();
-    this.#log.say('error', 'The member cannot run: safe mode.', { reason });
+    this.#log.write('error', 'The member cannot run: safe mode.', { reason });
     this.#companion.watch.detach('stopped', reason);
     if (this.#window !== null) showSafeMode(this.#window);
   }
@@ -314,7 +320,7 @@ class Desktop {
   }
 
   #onMemberDown(): void {
-    if (!this.#quitting.allowed) this.#log.say('warn', 'The member went away.');
+    if (!this.#quitting.allowed) this.#log.write('warn', 'The member went away.');
     this.#companion.watch.detach('starting');
   }
 
@@ -401,7 +407,7 @@ function troubleWith(folder: string): unknown {
 
 async function refuseFolder(folder: string, trouble: unknown): Promise<void> {
   useScratch();
-  const detail = t.phrase('dataFolderUnusable', { reason: await folderRefusal(folder, trouble) });
+  const detail = t.phrase('dataFolderUnusable', { reason: await explainFolderError(folder, trouble) });
   console.error(`ringleaf: ${detail.text}`);
   await app.whenReady();
   applyLanguage('system', app.getPreferredSystemLanguages());

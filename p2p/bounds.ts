@@ -38,13 +38,13 @@ export const WEIGHT_MAX = 64;
 /** Most addresses that a member record may contain. */
 export const RECORD_ADDRESSES_MAX = 32;
 /** Most addresses that a member advertises and that peers dial. More would only make its record longer. */
-export const ADDRESSES_TOLD_MAX = 16;
+export const ADVERTISED_ADDRESSES_MAX = 16;
 export const ADDRESS_BYTES_MAX = 256;
 
 export const SIGNATURE_BYTES_MAX = 128;
 
 /** Longest time for which a member accepts pairing requests from nearby devices. */
-export const DOOR_OPEN_MAX_MS = 10 * 60_000;
+export const PAIRING_OPEN_MAX_MS = 10 * 60_000;
 
 /** Length of the passphrase that protects a device's key. */
 export const PASSPHRASE_CHARS_MIN = 8;
@@ -64,14 +64,14 @@ export const BOOTS_MAX = 1_000_000;
  * Heartbeat range of one boot: fifteen years at one per second, after a random start offset that differs between
  * clones.
  */
-export const HEARTBEATS_A_BOOT = 1_000_000_000;
+export const HEARTBEATS_PER_BOOT = 1_000_000_000;
 /** Member records that one boot may sign. Each change of address, status or name uses one. */
-export const INCARNATIONS_A_BOOT = 1_000;
+export const INCARNATIONS_PER_BOOT = 1_000;
 /** How many of those may be spent on name changes. The rest are reserved to keep the member reachable. */
-export const RENAMINGS_A_BOOT = 500;
+export const RENAMES_PER_BOOT = 500;
 /** Leaves headroom for boots beyond `BOOTS_MAX`. */
-export const HEARTBEAT_MAX = 4 * BOOTS_MAX * HEARTBEATS_A_BOOT;
-export const INCARNATION_MAX = 4 * BOOTS_MAX * INCARNATIONS_A_BOOT;
+export const HEARTBEAT_MAX = 4 * BOOTS_MAX * HEARTBEATS_PER_BOOT;
+export const INCARNATION_MAX = 4 * BOOTS_MAX * INCARNATIONS_PER_BOOT;
 /** Highest version of a bucket's settings. */
 export const SETTINGS_VERSION_MAX = 2 ** 40;
 /** Highest tombstone collection epoch. */

@@ -18,8 +18,8 @@ export {
   HISTORY_DAYS_MAX,
   HISTORY_VERSIONS_MAX,
 } from './membership/bucket-registry.ts';
-export { addressesToTell } from './membership/listen-addresses.ts';
-export type { MemberSnapshot, OwnProfile, MemberStanding as Standing } from './membership/local-member.ts';
+export { addressesToAdvertise } from './membership/listen-addresses.ts';
+export type { MemberSnapshot, OwnProfile, MembershipState as Standing } from './membership/local-member.ts';
 export { isPersonName } from './membership/person-name.ts';
 export { decodeTeamRecords, encodeRecords, isActive } from './membership/roster.ts';
 export { decodeTeam, encodeTeam, foundTeam, TEAM_NONCE_BYTES } from './membership/team.ts';
@@ -27,8 +27,8 @@ export type { PeerStatsSnapshot as PeerVitals } from './membership/peer-stats.ts
 export { Driver } from './node/driver.ts';
 export type { DriverInit, RingSnapshot, ScrubSnapshot, TransfersSnapshot } from './node/driver.ts';
 export type { HintQuotaSnapshot as HintRoomSnapshot } from './replica/hint-quota.ts';
-export { Door } from './pairing/door.ts';
-export type { Asker } from './pairing/messages.ts';
+export { PairingGate } from './pairing/pairing-gate.ts';
+export type { JoinerNames } from './pairing/messages.ts';
 export { keyRef } from './ring/position.ts';
 export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombstone-collector.ts';

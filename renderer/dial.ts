@@ -1,3 +1,3 @@
-import { dialFirst } from './client/preconnect.ts';
+import { preconnect } from './client/preconnect.ts';
 
-dialFirst();
+preconnect();

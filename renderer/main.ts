@@ -5,15 +5,15 @@ import { mount } from 'svelte';
 import Root from './app/Root.svelte';
 import { App } from './context/app.svelte.ts';
 import { connect } from './client/client.ts';
-import { followKeyboard } from './ui/keyboard.ts';
-import { followPlace } from './app/last-place.ts';
+import { followKeyboard } from './ui/phone-keyboard.ts';
+import { restoreLastRoute } from './app/last-route.ts';
 import { Features } from './app/features.ts';
 import { WindowLanguage } from './ui/language.svelte.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new TypeError('index.html has no #app');
 followKeyboard();
-followPlace(window);
+restoreLastRoute(window);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });
 const app = new App(connect());
 const features = new Features(app);

@@ -13,28 +13,28 @@ import { dropHint, hintLength, hintRows, type KeptHint } from './rows/hint-rows.
 import {
   familyRange,
   hintKey,
-  hintPartsRange,
+  hintChunksRange,
   indexKey,
   leavesRange,
   marksKey,
   parseObjectKey,
-  partsRange,
+  chunksRange,
   rowsRange,
   systemKey,
   versionKey,
 } from './base/keyspace.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
-import { dropObject, lostParts, objectIn, objectRows } from './rows/object-rows.ts';
+import { dropObject, orphanedChunks, objectIn, objectRows } from './rows/object-rows.ts';
 import type { PreparedCommit, PreparedMutation } from './prepared.ts';
 import { decodeMarks, decodeSummary, encodeMarks, hintBytes, type SlotMark } from './rows/records.ts';
 import {
-  ALL_UNCOUNTED,
-  CONFLICTS_UNCOUNTED,
+  RECOUNT_ALL,
+  RECOUNT_CONFLICTS,
   countSlice,
   isCounted,
-  KEYS_UNCOUNTED,
+  RECOUNT_FROM_KEYS,
   knowsHints,
-  type Uncounted,
+  type RecountPosition,
 } from './recovery/recount.ts';
 
 const COUNTERS_KEY = systemKey('counters');
@@ -46,17 +46,17 @@ export interface Draft {
   readonly operations: Operation[];
   readonly leaves: LeavesDraft;
   readonly counters: CountersDraft;
-  uncounted: Uncounted | undefined;
+  recountPosition: RecountPosition | undefined;
   /** The group's writes so far to hints, conflict rows and version lists, by database key. */
   readonly pending: Map<string, Operation>;
 }
 
-export class Former {
+export class BatchBuilder {
   readonly leaves = new MerkleLeaves();
   readonly #database: Database;
   #counters: Counters = NO_COUNTERS;
   /** The position of the running recount, or `undefined` if all counters are valid. */
-  #uncounted: Uncounted | undefined = ALL_UNCOUNTED;
+  #recountPosition: RecountPosition | undefined = RECOUNT_ALL;
   /** True if the counters were recounted and have not been saved yet. */
   #isUnsaved = false;
   /** While false, no conflict row exists, and writes skip the lookup for one. */
@@ -72,11 +72,11 @@ export class Former {
 
   /** True while the recount needs more slices. */
   get isCounting(): boolean {
-    return this.#uncounted !== undefined;
+    return this.#recountPosition !== undefined;
   }
 
   get knowsHints(): boolean {
-    return knowsHints(this.#uncounted);
+    return knowsHints(this.#recountPosition);
   }
 
   /**
@@ -88,22 +88,22 @@ export class Former {
     const saved = this.#database.get(COUNTERS_KEY);
     // Delete the saved counters now, because the loss flag may be cleared before a long recount ends.
     if (hasLost && saved !== undefined) await this.#database.write([deleteOperation(COUNTERS_KEY)]);
-    const lost = hasLost ? await lostParts(this.#database, hintPartsRange()) : [];
+    const lost = hasLost ? await orphanedChunks(this.#database, hintChunksRange()) : [];
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
     const hasKeysWrong =
       known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
     // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
-    this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : CONFLICTS_UNCOUNTED;
+    this.#recountPosition = known === undefined ? RECOUNT_ALL : hasKeysWrong ? RECOUNT_FROM_KEYS : RECOUNT_CONFLICTS;
     this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
     this.#isUnsaved = true;
     // The first slice counts a small or new store completely.
-    await this.write(await this.form([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
+    await this.write(await this.build([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
     this.#conflictRows = (await this.#database.nextKey(familyRange('c'))) !== undefined;
   }
 
   /** Builds the batch without changing any state, so it is safe for this method to throw. */
-  async form(group: readonly PreparedCommit[]): Promise<Draft> {
+  async build(group: readonly PreparedCommit[]): Promise<Draft> {
     const mutations = group.flatMap((commit) => commit.mutations);
     await this.#prefetch(mutations);
     const { deltas, lost } = await this.#recount(mutations);
@@ -111,13 +111,13 @@ export class Former {
       operations: [...lost],
       leaves: this.leaves.draft(),
       counters: new CountersDraft(this.#counters),
-      uncounted: this.#uncounted,
+      recountPosition: this.#recountPosition,
       pending: new Map(),
     };
     const isSlice = mutations.some(({ kind }) => kind === 'count');
-    if (isSlice && draft.uncounted !== undefined)
-      draft.uncounted = await countSlice(this.#database, draft.uncounted, draft.counters);
-    for (const mutation of mutations) this.#form(draft, mutation);
+    if (isSlice && draft.recountPosition !== undefined)
+      draft.recountPosition = await countSlice(this.#database, draft.recountPosition, draft.counters);
+    for (const mutation of mutations) this.#add(draft, mutation);
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
     draft.operations.push(...draft.leaves.operations());
     const isNews = draft.counters.changed || this.#isUnsaved;
@@ -125,7 +125,7 @@ export class Former {
     // deleted, because they would miss newer hints.
     if (isNews && draft.operations.length > 0) {
       draft.operations.push(
-        draft.uncounted === undefined
+        draft.recountPosition === undefined
           ? putOperation(COUNTERS_KEY, encodeCounters(draft.counters))
           : deleteOperation(COUNTERS_KEY),
       );
@@ -137,8 +137,8 @@ export class Former {
     if (draft.operations.length > 0) await this.#database.write(draft.operations);
     this.leaves.accept(draft.leaves);
     this.#counters = draft.counters;
-    this.#uncounted = draft.uncounted;
-    if (draft.uncounted === undefined && draft.operations.length > 0) this.#isUnsaved = false;
+    this.#recountPosition = draft.recountPosition;
+    if (draft.recountPosition === undefined && draft.operations.length > 0) this.#isUnsaved = false;
   }
 
   /** Loads the Merkle leaves that the group needs, so that the rest of the batch can be built synchronously. */
@@ -176,25 +176,25 @@ export class Former {
         );
         return {
           deltas: this.leaves.deltas(partition, leaf, hashes),
-          lost: await lostParts(this.#database, partsRange(partition, leaf)),
+          lost: await orphanedChunks(this.#database, chunksRange(partition, leaf)),
         };
       }),
     );
     return { deltas: found.flatMap(({ deltas }) => deltas), lost: found.flatMap(({ lost }) => lost) };
   }
 
-  #form(draft: Draft, mutation: PreparedMutation): void {
+  #add(draft: Draft, mutation: PreparedMutation): void {
     switch (mutation.kind) {
       case 'object':
-        return this.#formObject(draft, mutation);
+        return this.#addObject(draft, mutation);
       case 'drop':
-        return this.#formDrop(draft, mutation);
+        return this.#addDrop(draft, mutation);
       case 'hint':
-        return this.#formHint(draft, mutation);
+        return this.#addHint(draft, mutation);
       case 'hint-done':
-        return this.#formHintDone(draft, mutation);
+        return this.#addHintDone(draft, mutation);
       case 'history':
-        return this.#formHistory(draft, mutation);
+        return this.#addHistory(draft, mutation);
       case 'system':
         draft.operations.push(mutation.row);
         return;
@@ -207,7 +207,7 @@ export class Former {
     }
   }
 
-  #formObject(draft: Draft, prepared: Prepared<'object'>): void {
+  #addObject(draft: Draft, prepared: Prepared<'object'>): void {
     const { from, object, row, conflict } = prepared;
     draft.operations.push(row);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
@@ -223,7 +223,7 @@ export class Former {
     for (const operation of objectRows(from, object, (key) => this.#find(draft, key))) push(draft, operation);
   }
 
-  #formDrop(draft: Draft, prepared: Prepared<'drop'>): void {
+  #addDrop(draft: Draft, prepared: Prepared<'drop'>): void {
     const { from, object, row, conflict, note } = prepared;
     draft.operations.push(row, note);
     this.#dropHistory(draft, from.ref.id);
@@ -243,34 +243,34 @@ export class Former {
     const key = indexKey(id);
     const row = this.#database.find(key);
     const isKey = row !== undefined && (row === 'damaged' || decodeSummary(row).live > 0);
-    if (isKey && isCounted(draft.uncounted, key)) draft.counters.addKeys(bucket, -1);
+    if (isKey && isCounted(draft.recountPosition, key)) draft.counters.addKeys(bucket, -1);
   }
 
   #isInConflict(draft: Draft, key: Buffer): boolean {
     return this.#conflictRows && this.#find(draft, key) !== undefined;
   }
 
-  #formHint(draft: Draft, { from, row }: Prepared<'hint'>): void {
+  #addHint(draft: Draft, { from, row }: Prepared<'hint'>): void {
     const key = hintKey(from.target, from.ref.id);
-    const kept = this.#hintNow(draft, from.target, key);
-    if (isCounted(draft.uncounted, key))
+    const kept = this.#storedHint(draft, from.target, key);
+    if (isCounted(draft.recountPosition, key))
       draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
     for (const operation of hintRows(from, row, kept, (one) => this.#find(draft, one))) push(draft, operation);
   }
 
-  #formHintDone(draft: Draft, { from, row }: Prepared<'hint-done'>): void {
-    const kept = this.#hintNow(draft, from.target, row.key);
+  #addHintDone(draft: Draft, { from, row }: Prepared<'hint-done'>): void {
+    const kept = this.#storedHint(draft, from.target, row.key);
     const dropped = kept === undefined ? [] : dropHint(row.key, kept, from.object, (one) => this.#find(draft, one));
     if (kept === undefined || dropped.length === 0) return;
-    if (isCounted(draft.uncounted, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
+    if (isCounted(draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);
   }
 
   /** Updates a key's history with a single read. New versions reuse the slots of dropped ones. */
-  #formHistory(draft: Draft, { from }: Prepared<'history'>): void {
+  #addHistory(draft: Draft, { from }: Prepared<'history'>): void {
     const { ref, added, keptAt, retention } = from;
     const key = marksKey(ref.id);
-    const row = this.#now(draft, key);
+    const row = this.#get(draft, key);
     const before: readonly SlotMark[] = row === undefined ? [] : decodeMarks(row);
     const all = withAdded<SlotMark, AddedVersion>(before, added, keptAt);
     const kept = retained(all, retention, keptAt);
@@ -290,22 +290,22 @@ export class Former {
 
   #dropHistory(draft: Draft, id: KeyRef['id']): void {
     const key = marksKey(id);
-    const row = this.#now(draft, key);
+    const row = this.#get(draft, key);
     if (row === undefined) return;
     for (const { slot } of decodeMarks(row)) draft.operations.push(deleteOperation(versionKey(id, slot)));
     push(draft, deleteOperation(key));
   }
 
   /** Skips the database lookup if the target is known to have no hints. */
-  #hintNow(draft: Draft, target: MemberId, key: Buffer): KeptHint | undefined {
-    if (!draft.counters.hints.has(target) && knowsHints(draft.uncounted)) return undefined;
-    const row = this.#now(draft, key);
+  #storedHint(draft: Draft, target: MemberId, key: Buffer): KeptHint | undefined {
+    if (!draft.counters.hints.has(target) && knowsHints(draft.recountPosition)) return undefined;
+    const row = this.#get(draft, key);
     if (row !== undefined) return { row, bytes: hintLength(row) };
     const sealedBytes = draft.pending.has(key.toString('latin1')) ? undefined : this.#database.sizeOf(key);
     return sealedBytes === undefined ? undefined : { row, bytes: hintBytes(sealedBytes) };
   }
 
-  #now(draft: Draft, key: Buffer): Buffer | undefined {
+  #get(draft: Draft, key: Buffer): Buffer | undefined {
     const found = this.#find(draft, key);
     return found === 'damaged' ? undefined : found;
   }
@@ -323,8 +323,8 @@ function count(
   { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>,
   wasInConflict: boolean,
 ): void {
-  if (isCounted(draft.uncounted, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
-  if (isCounted(draft.uncounted, conflict.key))
+  if (isCounted(draft.recountPosition, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
+  if (isCounted(draft.recountPosition, conflict.key))
     draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
 }
 

@@ -18,20 +18,20 @@ import type { KeyRef, MemberId, PartitionId } from '../p2p/types.ts';
 import { Database, type Operation } from './level/database.ts';
 import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './base/errors.ts';
 import type { FlushDrive } from './level/flush-drive.ts';
-import { Former } from './batch-builder.ts';
+import { BatchBuilder } from './batch-builder.ts';
 import { GroupCommit } from './level/group-commit.ts';
 import { closeIdentity, type SavedIdentity, identityOperation, newOpening, noteBoot, saveOpening } from './identity.ts';
 import { hintKey } from './base/keyspace.ts';
 import { type LevelFactory, createLevel } from './level/level.ts';
-import { refuseOlderStates } from './recovery/stale-rows.ts';
-import { openOrSetAside } from './open-level.ts';
+import { invalidateStaleRows } from './recovery/stale-rows.ts';
+import { openOrArchive } from './open-level.ts';
 import { type PreparedCommit, prepare } from './prepared.ts';
 import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './level/purge.ts';
 import { lackOfSpace, ReadOnlyGate } from './level/read-only.ts';
-import { Readings } from './store-reader.ts';
+import { StoreReader } from './store-reader.ts';
 import { scan } from './recovery/scan.ts';
 import { checkSchema } from './rows/schema.ts';
-import { noteTold } from './recovery/archive.ts';
+import { markReported } from './recovery/archive.ts';
 import { FileReader } from './tables/file-reader.ts';
 import { liveTables } from './tables/manifest.ts';
 import type { ReadAt } from './tables/read-table.ts';
@@ -100,14 +100,14 @@ async function openReadOnly(
   const database = new Database(options.dir, create, new FileReader(options.dir), options.flushDrive);
   await checkSchema(database);
   const opening = await newOpening(options.dir, database, checks);
-  const former = new Former(database);
+  const former = new BatchBuilder(database);
   await reload(database, former, checks);
   noteBoot(options.dir, opening);
-  return new ClassicLevelStore({ options, database, former, checks, ...opening, asides: [], refusal });
+  return new ClassicLevelStore({ options, database, batchBuilder: former, checks, ...opening, archives: [], refusal });
 }
 
 async function openWritable(options: StoreOptions, create: LevelFactory, checks: TableChecks): Promise<Store> {
-  const { level, asides, warnings } = await openOrSetAside(options.dir, create, checks);
+  const { level, archives, warnings } = await openOrArchive(options.dir, create, checks);
   const database = new Database(options.dir, create, level, options.flushDrive);
   try {
     await checkSchema(database);
@@ -115,9 +115,17 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
     checks.warnings.unshift(...warnings);
     const opening = await newOpening(options.dir, database, checks);
     const saved = await saveOpening(options.dir, database, opening);
-    const former = new Former(database);
+    const former = new BatchBuilder(database);
     await reload(database, former, checks);
-    return new ClassicLevelStore({ options, database, former, checks, identity: opening.identity, saved, asides });
+    return new ClassicLevelStore({
+      options,
+      database,
+      batchBuilder: former,
+      checks,
+      identity: opening.identity,
+      saved,
+      archives,
+    });
   } catch (error) {
     await database.close();
     throw error;
@@ -127,45 +135,45 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
 interface Parts {
   readonly options: StoreOptions;
   readonly database: Database;
-  readonly former: Former;
+  readonly batchBuilder: BatchBuilder;
   readonly checks: TableChecks;
   readonly identity: StoreIdentity;
   readonly saved: SavedIdentity;
-  readonly asides: readonly string[];
+  readonly archives: readonly string[];
   /** The disk-full error if the store was opened read-only. In that case `saved` has not been written yet. */
   readonly refusal?: unknown;
 }
 
-class ClassicLevelStore extends Readings implements Store {
+class ClassicLevelStore extends StoreReader implements Store {
   readonly identity: StoreIdentity;
   readonly #dir: string;
   readonly #database: Database;
-  readonly #former: Former;
+  readonly #batchBuilder: BatchBuilder;
   readonly #checks: TableChecks;
   readonly #gate: ReadOnlyGate;
   readonly #groups: GroupCommit<PreparedCommit>;
   readonly #leaseBlock: number;
   readonly #purgeRoomBytes: number;
   /** The archived store directories mentioned in `identity.warnings`. */
-  readonly #asides: readonly string[];
+  readonly #archives: readonly string[];
   /** The identity as last written to disk. */
   #saved: SavedIdentity;
   /** The highest lease requested so far, whether or not it is durable yet. */
   #leasing = 0;
-  #isCountingAnew = false;
+  #isRecounting = false;
   #isOpeningSaved: boolean;
   #free: { readonly bytes: number; readonly measuredMs: number } | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor({ options, database, former, checks, identity, saved, asides, refusal }: Parts) {
+  constructor({ options, database, batchBuilder, checks, identity, saved, archives, refusal }: Parts) {
     super(database);
     this.identity = identity;
     this.#dir = options.dir;
     this.#database = database;
-    this.#former = former;
+    this.#batchBuilder = batchBuilder;
     this.#checks = checks;
     this.#saved = saved;
-    this.#asides = asides;
+    this.#archives = archives;
     this.#leaseBlock = options.leaseBlock ?? LEASE_BLOCK;
     this.#purgeRoomBytes = options.purgeRoomBytes ?? PURGE_ROOM_BYTES;
     this.#gate = new ReadOnlyGate({
@@ -179,7 +187,7 @@ class ClassicLevelStore extends Readings implements Store {
     this.#groups = new GroupCommit((group) => this.#write(group).finally(() => (this.#free = undefined)));
     this.#isOpeningSaved = refusal === undefined;
     if (refusal !== undefined) this.#gate.shut(refusal);
-    void this.#countAnew();
+    void this.#recount();
     // An earlier release may have left a stale row above a newer one. A purge fixes that; if it fails, the next open
     // retries.
     if (!checks.hasOneState) void this.purge().catch(() => undefined);
@@ -193,7 +201,8 @@ class ClassicLevelStore extends Readings implements Store {
   async hints(query: HintsQuery): Promise<readonly StoredHint[]> {
     const { hints, damaged } = await this.hintsOf(query);
     // If the disk refuses the deletion, the next call retries it.
-    if (damaged.length > 0) await this.commit(damaged.map((id) => hintGone(query.target, id))).catch(() => undefined);
+    if (damaged.length > 0)
+      await this.commit(damaged.map((id) => deleteDamagedHint(query.target, id))).catch(() => undefined);
     return hints;
   }
 
@@ -209,7 +218,7 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async leaves(partition: PartitionId): Promise<readonly BucketLeaves[]> {
-    const known = this.#former.leaves.get(partition);
+    const known = this.#batchBuilder.leaves.get(partition);
     if (known !== undefined) return known;
     await this.#submit({ mutations: [{ kind: 'load', partition }], bytes: 0, rank: 'other' });
     return this.leaves(partition);
@@ -244,7 +253,9 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async hintTargets(): Promise<readonly MemberId[]> {
-    return this.#former.knowsHints ? [...this.#former.counters.hints.keys()] : findHintTargets(this.#database);
+    return this.#batchBuilder.knowsHints
+      ? [...this.#batchBuilder.counters.hints.keys()]
+      : findHintTargets(this.#database);
   }
 
   async isHinted(ref: KeyRef): Promise<boolean> {
@@ -258,14 +269,14 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   counts(): StoreCounts {
-    const { keys, conflicts, hints, hintBytes } = this.#former.counters;
+    const { keys, conflicts, hints, hintBytes } = this.#batchBuilder.counters;
     return {
       keys,
       conflicts,
       hints,
       hintBytes,
-      knowsHints: this.#former.knowsHints,
-      isCounted: !this.#former.isCounting,
+      knowsHints: this.#batchBuilder.knowsHints,
+      isCounted: !this.#batchBuilder.isCounting,
       corrupt: this.#database.corrupt,
       readOnly: this.#gate.reason,
     };
@@ -286,7 +297,7 @@ class ClassicLevelStore extends Readings implements Store {
   async #close(): Promise<void> {
     await this.#checks.stop();
     await this.#groups.idle();
-    noteTold(this.#asides);
+    markReported(this.#archives);
     // Do not mark the close as clean after a refused commit or a lost record: their dots may exist on other members.
     if (!this.#gate.hasRefused && this.#database.corrupt === 0) {
       // If this write fails, the next open merely sees an unclean close.
@@ -300,22 +311,22 @@ class ClassicLevelStore extends Readings implements Store {
     if (!this.#isOpeningSaved)
       this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });
     this.#isOpeningSaved = true;
-    await reload(this.#database, this.#former, this.#checks);
-    void this.#countAnew();
+    await reload(this.#database, this.#batchBuilder, this.#checks);
+    void this.#recount();
   }
 
   /** Runs recount slices until the counters are complete or the store closes. */
-  async #countAnew(): Promise<void> {
-    if (this.#isCountingAnew) return;
-    this.#isCountingAnew = true;
-    while (this.#former.isCounting && this.#closing === undefined) {
+  async #recount(): Promise<void> {
+    if (this.#isRecounting) return;
+    this.#isRecounting = true;
+    while (this.#batchBuilder.isCounting && this.#closing === undefined) {
       const restMs = await this.#submit({ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }).then(
         () => COUNT_REST_MS,
         () => COUNT_RETRY_MS,
       );
       await setTimeout(restMs, undefined, { ref: false });
     }
-    this.#isCountingAnew = false;
+    this.#isRecounting = false;
   }
 
   #submitIdentity(saved: SavedIdentity): Promise<void> {
@@ -336,21 +347,21 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async #write(group: readonly PreparedCommit[]): Promise<void> {
-    if (this.#checks.hasFenced && this.#gate.reason === undefined) await this.#takeOut();
+    if (this.#checks.hasFenced && this.#gate.reason === undefined) await this.#removeFencedBlocks();
     // Groups that only load leaves are reads, and continue while the disk refuses writes.
     if (group.some((commit) => commit.bytes > 0)) await this.#gate.enter();
     // A read error fails only this group. Only a write error makes the store read-only.
-    const draft = await this.#former.form(group);
+    const draft = await this.#batchBuilder.build(group);
     try {
-      await this.#former.write(draft);
+      await this.#batchBuilder.write(draft);
     } catch (error) {
-      this.#former.leaves.clear();
+      this.#batchBuilder.leaves.clear();
       throw this.#gate.shut(error);
     }
   }
 
   /** Removes fenced blocks between two groups, so that no write meets a closed database. Reads wait meanwhile. */
-  async #takeOut(): Promise<void> {
+  async #removeFencedBlocks(): Promise<void> {
     try {
       await this.#database.reopen(() => this.#checks.hollowFenced());
       await this.#reload();
@@ -363,9 +374,9 @@ class ClassicLevelStore extends Readings implements Store {
 /**
  * Invalidates stale rows exposed by lost blocks, then reloads the in-memory state. No other write may run meanwhile.
  */
-async function reload(database: Database, former: Former, checks: TableChecks): Promise<void> {
-  await refuseOlderStates(database, checks.lostRows);
-  checks.olderStatesRefused();
+async function reload(database: Database, former: BatchBuilder, checks: TableChecks): Promise<void> {
+  await invalidateStaleRows(database, checks.lostRows);
+  checks.staleRowsInvalidated();
   await former.reload(checks.hasLost);
 }
 
@@ -380,7 +391,7 @@ function freeBytesOf(dir: string): number {
 }
 
 /** A mutation that deletes a hint only if it is damaged. No intact hint matches the empty object. */
-function hintGone(target: MemberId, id: KeyRef['id']): Mutation {
+function deleteDamagedHint(target: MemberId, id: KeyRef['id']): Mutation {
   return {
     kind: 'hint-done',
     target,

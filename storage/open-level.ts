@@ -6,16 +6,16 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from './base/errors.ts';
 import type { Level, LevelFactory } from './level/level.ts';
-import { finishMending, mend } from './recovery/repair.ts';
-import { carryNote, mendedRecords, setAside, untold } from './recovery/archive.ts';
-import { lockedOr, refuseInUse } from './base/store-lock.ts';
+import { finishRepair, repairStore } from './recovery/repair.ts';
+import { copyNote, salvageCount, archiveStore, unreportedArchives } from './recovery/archive.ts';
+import { lockedOr, assertUnlocked } from './base/store-lock.ts';
 import { joinSplitRows } from './recovery/split-rows.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 
 export interface Opened {
   readonly level: Level;
   /** Archived stores that have not been reported to the user yet. */
-  readonly asides: readonly string[];
+  readonly archives: readonly string[];
   /** One warning for each archived store. */
   readonly warnings: readonly string[];
 }
@@ -25,50 +25,50 @@ export interface Opened {
  * rows, or by an empty store.
  * @throws StoreLockedError, or LevelDB's error if the directory is not damaged.
  */
-export async function openOrSetAside(dir: string, create: LevelFactory, checks: TableChecks): Promise<Opened> {
-  await refuseInUse(dir);
-  await finishMending(dir, create);
+export async function openOrArchive(dir: string, create: LevelFactory, checks: TableChecks): Promise<Opened> {
+  await assertUnlocked(dir);
+  await finishRepair(dir, create);
   await checks.beforeOpening();
   // If only CURRENT is missing, LevelDB would silently create an empty database.
-  if (hasDataWithoutCurrent(dir)) return openAnew(dir, create, checks, 'its CURRENT file is missing');
+  if (hasDataWithoutCurrent(dir)) return rebuild(dir, create, checks, 'its CURRENT file is missing');
   const level = create(dir);
   try {
     await level.open();
   } catch (error) {
     const { code, message } = describeError(error);
     if (!isDamage(dir, code)) throw lockedOr(error, dir);
-    return openAnew(dir, create, checks, message);
+    return rebuild(dir, create, checks, message);
   }
   if (!checks.hasOneState) await joinSplitRows(dir, level);
   return opened(dir, level);
 }
 
-async function openAnew(dir: string, create: LevelFactory, checks: TableChecks, why: string): Promise<Opened> {
-  const aside = (await mend(dir, create, (hasGaps) => checks.mended(hasGaps))) ?? makeRoom(dir);
+async function rebuild(dir: string, create: LevelFactory, checks: TableChecks, why: string): Promise<Opened> {
+  const aside = (await repairStore(dir, create, (hasGaps) => checks.rebuilt(hasGaps))) ?? archiveAndRecreate(dir);
   const level = create(dir);
   await level.open();
   return opened(dir, level, { aside, why });
 }
 
 /** Archives the directory and creates an empty one in its place. */
-function makeRoom(dir: string): string {
-  const aside = setAside(dir);
+function archiveAndRecreate(dir: string): string {
+  const aside = archiveStore(dir);
   mkdirSync(dir, { mode: 0o700 });
-  carryNote(aside, dir);
+  copyNote(aside, dir);
   return aside;
 }
 
 function opened(dir: string, level: Level, now?: { readonly aside: string; readonly why: string }): Opened {
-  const asides = untold(dir);
+  const asides = unreportedArchives(dir);
   return {
     level,
-    asides,
-    warnings: asides.map((aside) => inWords(aside, aside === now?.aside ? ` (${now.why})` : '')),
+    archives: asides,
+    warnings: asides.map((aside) => warningFor(aside, aside === now?.aside ? ` (${now.why})` : '')),
   };
 }
 
-function inWords(aside: string, why: string): string {
-  const records = mendedRecords(aside);
+function warningFor(aside: string, why: string): string {
+  const records = salvageCount(aside);
   if (records === undefined) return `set aside a damaged store: ${aside}${why}`;
   return `made a damaged store anew from its own files, with ${records} record${records === 1 ? '' : 's'}; the files as they were: ${aside}${why}`;
 }

@@ -8,17 +8,17 @@ import { type Operation, deleteOperation, putOperation } from './level/database.
 import type { Commit } from './level/group-commit.ts';
 import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';
 import { encodeNotedAt, encodeSummary } from './rows/records.ts';
-import { mayHintHaveParts, wholeHint } from './rows/hint-rows.ts';
+import { mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
 import { LEAF_BYTES } from './rows/merkle-leaves.ts';
-import { mayHaveParts, wholeObject } from './rows/object-rows.ts';
+import { mayBeChunked, wholeObject } from './rows/object-rows.ts';
 
-type Of<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
+type MutationOf<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
 
 /** A mutation with its precomputed operations. `row` is always written; `BatchBuilder` decides on the others. */
 export type PreparedMutation =
   | {
       readonly kind: 'object';
-      readonly from: Of<'object'>;
+      readonly from: MutationOf<'object'>;
       /** `undefined` if the object may be chunked, because the chunks to write depend on the stored ones. */
       readonly object: Operation | undefined;
       readonly row: Operation;
@@ -26,7 +26,7 @@ export type PreparedMutation =
     }
   | {
       readonly kind: 'drop';
-      readonly from: Of<'drop'>;
+      readonly from: MutationOf<'drop'>;
       readonly object: Operation;
       readonly row: Operation;
       readonly conflict: Operation;
@@ -34,10 +34,10 @@ export type PreparedMutation =
     }
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
   /** `row` is `undefined` if the hint may be chunked. */
-  | { readonly kind: 'hint'; readonly from: Of<'hint'>; readonly row: Operation | undefined }
-  | { readonly kind: 'hint-done'; readonly from: Of<'hint-done'>; readonly row: Operation }
+  | { readonly kind: 'hint'; readonly from: MutationOf<'hint'>; readonly row: Operation | undefined }
+  | { readonly kind: 'hint-done'; readonly from: MutationOf<'hint-done'>; readonly row: Operation }
   /** The operations depend on the versions already stored. */
-  | { readonly kind: 'history'; readonly from: Of<'history'> }
+  | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
   | { readonly kind: 'load'; readonly partition: PartitionId }
   /** One slice of a running recount; see `recount.ts`. */
@@ -84,7 +84,7 @@ function prepareOne(mutation: Mutation): PreparedMutation {
     case 'recount':
       return mutation;
     case 'hint':
-      return { kind: 'hint', from: mutation, row: mayHintHaveParts(mutation) ? undefined : wholeHint(mutation) };
+      return { kind: 'hint', from: mutation, row: mayHintBeChunked(mutation) ? undefined : wholeHint(mutation) };
     case 'hint-done':
       return { kind: 'hint-done', from: mutation, row: deleteOperation(hintKey(mutation.target, mutation.ref.id)) };
     case 'history':
@@ -105,7 +105,7 @@ function prepareOne(mutation: Mutation): PreparedMutation {
   }
 }
 
-function prepareObject(from: Of<'object'>): PreparedMutation {
+function prepareObject(from: MutationOf<'object'>): PreparedMutation {
   const { ref, summary, leafDelta } = from;
   mustBeLeafDelta(leafDelta);
   const encoded = encodeSummary(summary);
@@ -113,13 +113,13 @@ function prepareObject(from: Of<'object'>): PreparedMutation {
   return {
     kind: 'object',
     from,
-    object: mayHaveParts(from) ? undefined : wholeObject(from),
+    object: mayBeChunked(from) ? undefined : wholeObject(from),
     row: putOperation(indexKey(ref.id), encoded),
     conflict: summary.siblings > 1 ? putOperation(conflict, encoded) : deleteOperation(conflict),
   };
 }
 
-function prepareDrop(from: Of<'drop'>): PreparedMutation {
+function prepareDrop(from: MutationOf<'drop'>): PreparedMutation {
   const { ref } = from;
   mustBeLeafDelta(from.leafDelta);
   return {

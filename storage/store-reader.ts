@@ -24,7 +24,7 @@ const DAMAGED_MAX = 1_000;
 
 type ListQuery = Parameters<Store['list']>[0];
 
-export class Readings {
+export class StoreReader {
   readonly #database: Database;
 
   constructor(database: Database) {

@@ -1,8 +1,8 @@
 /** Runs the calls of all clients: validates the parameters, invokes the handler and records metrics. */
 import type { ReadOutcome } from '../../p2p/index.ts';
-import { errorBody, expectedOf } from '../contract/api-error.ts';
+import { errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
-import { readKey, toApiEvent, toReadResult, whoIn } from '../engine/answers.ts';
+import { readKey, toApiEvent, toReadResult, whoIn } from '../engine/outcomes.ts';
 import { engineOf } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import { writeKey } from '../files/calls.ts';
@@ -54,7 +54,7 @@ export function createDispatch(backend: Backend): Dispatch {
     try {
       return await run();
     } catch (thrown) {
-      const error = expectedOf(thrown);
+      const error = fromDiskError(thrown);
       ({ code } = errorBody(error));
       throw error;
     } finally {
@@ -87,7 +87,7 @@ export function createDispatch(backend: Backend): Dispatch {
 function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => void {
   const listen = (): (() => void) | undefined => backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
   let stopNotices = listen();
-  const stopActivity = backend.activity.onNews(() => handler({ type: 'activity' }));
+  const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
   const stopDoor = backend.onDoor(() => handler({ type: 'door' }));
   const stopPhones = backend.phones.onChange(() => handler({ type: 'phones' }));
   const stopTeam = backend.onTeam(() => {

@@ -1,7 +1,7 @@
 /** Imports the records of an archived store on this device. The client sends no bytes and only polls for progress. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
-import type { SetAsideStores } from './archive.ts';
+import type { ArchivedStores } from './archive.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import type { ImportPart, ImportReport } from '../contract/index.ts';
@@ -14,11 +14,11 @@ const PART_MS = 500;
 interface SetAsideChoice {
   /** Name of the folder. */
   readonly from: string;
-  readonly stores: Pick<SetAsideStores, 'open' | 'settle'>;
+  readonly stores: Pick<ArchivedStores, 'open' | 'settle'>;
   readonly options: ImportChoice;
 }
 
-export class SetAsideImport implements Transfer {
+export class ArchiveImport implements Transfer {
   readonly #importing: Importing;
   readonly #records: StoredRecords;
   readonly #stopped = new AbortController();
@@ -38,8 +38,8 @@ export class SetAsideImport implements Transfer {
   }
 
   /** @throws ApiError `NOT_FOUND`, `OVERLOADED`. */
-  static async begin(engine: Engine, choice: SetAsideChoice): Promise<SetAsideImport> {
-    return new SetAsideImport(engine, await choice.stores.open(choice.from), choice);
+  static async begin(engine: Engine, choice: SetAsideChoice): Promise<ArchiveImport> {
+    return new ArchiveImport(engine, await choice.stores.open(choice.from), choice);
   }
 
   /** @throws if reading the store fails. */

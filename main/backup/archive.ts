@@ -14,9 +14,9 @@ import * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
 import type { SetAsideStore } from '../contract/index.ts';
 import type { WritesOfActor } from '../../p2p/index.ts';
-import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
+import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { NOTE_FILE } from '../../storage/index.ts';
-import { readIfThere } from '../device/data-dir.ts';
+import { readIfExists } from '../device/data-dir.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -42,7 +42,7 @@ interface Note {
 const NO_NOTE: Note = { team: null, isDone: false };
 const NO_WRITES: Note = { team: null, isDone: true, writes: [] };
 
-export class SetAsideStores {
+export class ArchivedStores {
   readonly #dataDir: string;
   #all: readonly SetAsideStore[] = [];
 
@@ -56,7 +56,7 @@ export class SetAsideStores {
   }
 
   /** Rescans the data folder. Call this after archiving a store. */
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     const found = (await readdir(this.#dataDir)).filter((name) => FOLDER.test(name)).toSorted();
     const noted = await Promise.all(found.map(async (folder) => ({ folder, ...(await this.#noteIn(folder)) })));
     this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
@@ -85,12 +85,12 @@ export class SetAsideStores {
   /** Stops offering a store, because the team has all of its records. */
   async settle(folder: string): Promise<void> {
     await this.note(folder, { ...(await this.#noteIn(folder)), isDone: true });
-    await this.look();
+    await this.refresh();
   }
 
   async #noteIn(folder: string): Promise<Note> {
     // Treat an unreadable note as malformed, not as missing.
-    const bytes = await readIfThere(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
+    const bytes = await readIfExists(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
     const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
     try {
       return bytes === undefined

@@ -13,7 +13,7 @@ import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BackupSibling, BucketSettings, Command, ExportOutcome } from '../../p2p/index.ts';
 import { DEFAULT_SETTINGS, STAMP_MAX } from '../../p2p/index.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
 import { isWellFormed, toKey, toStoredBucket } from '../formats/names.ts';

@@ -8,16 +8,16 @@ import { ApiError } from '../contract/api-error.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Export, WindowTransfers } from '../engine/open-transfers.ts';
-import type { ScarceFiles } from '../files/scarce-files.ts';
+import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { bucket, feedParams, flag, key, optional, text, transferParams } from '../formats/schemas.ts';
-import { SetAsideImport } from './archive-import.ts';
-import type { SetAsideStores } from './archive.ts';
+import { ArchiveImport } from './archive-import.ts';
+import type { ArchivedStores } from './archive.ts';
 import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
 
 export interface BackupHost extends EngineHost {
   readonly transfers: WindowTransfers;
-  readonly setAside: Pick<SetAsideStores, 'open' | 'settle'>;
-  readonly session: { readonly files: { readonly scarce: Pick<ScarceFiles, 'note'> | undefined } };
+  readonly setAside: Pick<ArchivedStores, 'open' | 'settle'>;
+  readonly session: { readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined } };
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
   exportSheet(engine: Engine, options: SheetSelection): Export;
 }
@@ -64,7 +64,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       const engine = engineOf(host);
       const options = { ...choice, alone: host.session.files.scarce ?? { note: () => Promise.resolve() } };
       if (from === undefined) return imports.add(new ImportTransfer(engine, options));
-      const transfer = await SetAsideImport.begin(engine, { from, stores: host.setAside, options });
+      const transfer = await ArchiveImport.begin(engine, { from, stores: host.setAside, options });
       try {
         return imports.add(transfer);
       } catch (error) {

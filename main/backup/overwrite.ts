@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { KeyName } from '../contract/index.ts';
-import type { Reach } from '../engine/offline-fallback.ts';
+import type { BulkAccess } from '../engine/offline-fallback.ts';
 
 export interface HeldValue {
   readonly value: Uint8Array | undefined;
@@ -19,8 +19,8 @@ const WRITE_ID_CHARS = 32;
  * @returns the number of values written, or that a dry run would write; 0 if the key already has exactly these.
  * @throws ApiError if the key cannot be read or written now.
  */
-export async function bringBack(
-  reach: Reach,
+export async function overwriteFromBackup(
+  reach: BulkAccess,
   name: KeyName,
   held: readonly HeldValue[],
   dryRun: boolean,

@@ -15,7 +15,7 @@ import { memberSource } from '../formats/json-lines.ts';
 import { typeOfName } from '../formats/name-type.ts';
 import { toBucket, toKey } from '../formats/names.ts';
 import { checkParams } from '../formats/schemas.ts';
-import type { Reach } from '../engine/offline-fallback.ts';
+import type { BulkAccess } from '../engine/offline-fallback.ts';
 import { decodeValue, toContentType } from '../formats/values.ts';
 
 export interface RecordLine {
@@ -66,7 +66,7 @@ export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean):
 
 /** @param isNew True if the key is known not to exist. @throws ApiError if the key cannot be read or written now. */
 export async function importRecord(
-  reach: Reach,
+  reach: BulkAccess,
   { bucket, key, value, contentType, dryRun }: RecordLine,
   isNew = false,
 ): Promise<ImportOutcome> {

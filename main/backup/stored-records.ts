@@ -28,9 +28,9 @@ import { openStore, readAt, readTable, type ReadAt } from '../../storage/index.t
 import { keyLine, settingsLine } from './backup-line.ts';
 import { ASKED_BUCKET } from '../records/everywhere.ts';
 import { decodeManifest } from '../formats/manifest.ts';
-import { decodeCharter } from '../device/team-credentials.ts';
-import { readIfThere, STORE_DIR } from '../device/data-dir.ts';
-import { CHARTER_FILE, CHARTER_ROW, formerTeam } from '../device/new-identity.ts';
+import { decodeCredentials } from '../device/team-credentials.ts';
+import { readIfExists, STORE_DIR } from '../device/data-dir.ts';
+import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../device/new-identity.ts';
 
 /** Objects per page. The number is small because each may be a file part. */
 const PAGE = 8;
@@ -126,11 +126,11 @@ function isReadOnly(dir: string): Promise<boolean> {
 
 /** Finds the team that contexts are sealed for. Without credentials, the store is read as if from another team. */
 async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
-  const row = (await store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
-  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfThere(join(dirname(dir), CHARTER_FILE)));
+  const row = (await store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
+  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfExists(join(dirname(dir), CREDENTIALS_FILE)));
   return charter === undefined
     ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX }
-    : decodeCharter(charter).team;
+    : decodeCredentials(charter).team;
 }
 
 interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {

@@ -12,13 +12,13 @@ import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome
 import { decodeManifest } from '../formats/manifest.ts';
 import { partKey } from '../files/parts.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { Away } from '../engine/away.ts';
+import { OfflineDevices } from '../engine/away.ts';
 import { keyLine, settingsLine } from './backup-line.ts';
 import { ASKED_BUCKET } from '../records/everywhere.ts';
-import { everyKey, mustBeWhole } from '../engine/every-key.ts';
-import { executeHearingAll, executePatiently } from '../engine/backoff.ts';
+import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
+import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface ExportLine {
@@ -47,7 +47,7 @@ export async function* exportLines(
     configured,
     partial,
     isMaybeStale = false,
-  } = expect(await executePatiently(engine, { kind: 'buckets' }), 'buckets');
+  } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
   const settings = new Map(
     configured.filter(({ bucket }) => bucket !== ASKED_BUCKET).map((one) => [one.bucket, one.settings]),
   );
@@ -101,7 +101,7 @@ async function readingOf(
     looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
   );
   const acceptsStale = isMaybeStale || (isReachable && (isShort || unasked.length > 0));
-  if (!acceptsStale) mustBeWhole(unasked, isShort, away.field.away);
+  if (!acceptsStale) requireCompleteListing(unasked, isShort, away.field.away);
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) onStale?.(away.field);
   return { acceptsStale, isTold };
@@ -112,7 +112,7 @@ async function* keyLines(
   bucket: string,
   { acceptsStale, isTold }: Reading,
 ): AsyncGenerator<ExportLine, void> {
-  const ask = isTold ? executePatiently : executeHearingAll;
+  const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
   const readFrom = async (from: string, key: string): Promise<ExportOutcome> =>
     expect(await ask(engine, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
   const read = (key: string): Promise<ExportOutcome> => readFrom(bucket, key);
@@ -120,7 +120,7 @@ async function* keyLines(
     bucket,
     withDeleted: true,
     acceptsStale,
-    mustHearAll: !isTold,
+    requiresAllOwners: !isTold,
     read,
   })) {
     let isWithoutContents = false;
@@ -143,13 +143,13 @@ async function* keyLines(
 async function whatMayLack(
   engine: Engine,
   buckets: readonly (readonly [name: string, settings: BucketSettings])[],
-): Promise<{ readonly isShort: boolean; readonly away: Away }> {
+): Promise<{ readonly isShort: boolean; readonly away: OfflineDevices }> {
   const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
-  const away = new Away();
+  const away = new OfflineDevices();
   let isShort = false;
   for (const bucket of one.values()) {
     const page = expect(
-      await executePatiently(engine, {
+      await executeWithRetry(engine, {
         kind: 'list',
         bucket,
         prefix: '',

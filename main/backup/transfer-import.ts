@@ -13,25 +13,25 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
 import { Parts } from '../files/parts.ts';
-import { ReturningFiles } from '../files/returning-files.ts';
-import type { ScarceFiles } from '../files/scarce-files.ts';
+import { ImportedFiles } from '../files/returning-files.ts';
+import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
-import { Away } from '../engine/away.ts';
+import { OfflineDevices } from '../engine/away.ts';
 import type { ImportCommand } from './backup-line.ts';
 import { importCommand, LINE_BYTES_MAX } from './backup-line.ts';
-import { bringBack } from './overwrite.ts';
+import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { ApiErrorBody, ImportReport } from '../contract/index.ts';
 import type { FileLine } from '../formats/json-lines.ts';
 import { splitLines } from '../formats/json-lines.ts';
 import { NewKeys } from '../engine/new-keys.ts';
-import { executePatiently } from '../engine/backoff.ts';
-import { Reach } from '../engine/offline-fallback.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../formats/utf8-body.ts';
-import { WaveSize } from '../engine/batch-size.ts';
+import { BatchSize } from '../engine/batch-size.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
@@ -67,7 +67,7 @@ export interface ImportChoice {
   /** Also overwrites values that were replaced since the export. */
   readonly bringBack?: boolean;
   /** Enables the offline fallback, and records the files whose parts are then stored only locally. */
-  readonly alone?: Pick<ScarceFiles, 'note'>;
+  readonly alone?: Pick<UnreplicatedFiles, 'note'>;
   /** The sender's content type. Its charset applies if the body has no byte order mark. */
   readonly contentType?: string | undefined;
 }
@@ -96,23 +96,23 @@ export function startImport(
 class ImportRun {
   readonly #engine: Engine;
   readonly #isHereEnough: boolean;
-  readonly #reach: Reach;
+  readonly #reach: BulkAccess;
   readonly #parts: Parts;
   readonly #dryRun: boolean;
   readonly #bringsBack: boolean;
   readonly #failed: { line: number; error: ApiErrorBody }[] = [];
   readonly #counts = { lines: 0, written: 0, present: 0, superseded: 0, changed: 0, failures: 0 };
   readonly #settings = { written: 0, kept: 0 };
-  readonly #away = new Away();
+  readonly #away = new OfflineDevices();
   #broughtBack = 0;
-  readonly #returning: ReturningFiles;
+  readonly #returning: ImportedFiles;
   /** The lines of the next batch, by bucket and key. */
   readonly #next = new Map<string, Waiting>();
   readonly #newKeys: NewKeys;
   readonly #begun = new Map<string, Promise<unknown>>();
   /** The running batch. */
-  #wave: Promise<void> | undefined;
-  readonly #size = new WaveSize();
+  #batch: Promise<void> | undefined;
+  readonly #size = new BatchSize();
   #bytes = 0;
   /** When lines started waiting for unresponsive devices. */
   #silentMs: number | undefined;
@@ -120,9 +120,9 @@ class ImportRun {
   constructor(engine: Engine, { dryRun, bringBack: bringsBack = false, alone }: ImportChoice) {
     this.#engine = engine;
     this.#isHereEnough = alone !== undefined;
-    this.#reach = new Reach(engine, this.#isHereEnough);
+    this.#reach = new BulkAccess(engine, this.#isHereEnough);
     this.#parts = new Parts(engine);
-    this.#returning = new ReturningFiles(this.#parts, dryRun, alone);
+    this.#returning = new ImportedFiles(this.#parts, dryRun, alone);
     this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
     this.#dryRun = dryRun;
     this.#bringsBack = bringsBack;
@@ -140,18 +140,19 @@ class ImportRun {
     }
     if (command.kind === 'import-bucket') {
       await this.#idle();
-      await this.#carryOut(line, command);
+      await this.#importLine(line, command);
       return;
     }
     // Finish writing a file's parts before its manifest.
     if (filesIn(command).length > 0) await this.#idle();
     const id = `${command.bucket}\0${command.key}`;
-    while (this.#next.has(id)) await this.#wave;
+    while (this.#next.has(id)) await this.#batch;
     this.#bytes += line.bytes?.length ?? 0;
     this.#next.set(id, { line, command });
     // Start after this event loop turn, so that lines that arrived together share a batch.
-    this.#wave ??= nextTurn().then(() => this.#goOut());
-    while (this.#next.size >= this.#size.keys || (this.#bytes > BYTES_AT_ONCE && this.#next.size > 0)) await this.#wave;
+    this.#batch ??= nextTurn().then(() => this.#runBatch());
+    while (this.#next.size >= this.#size.keys || (this.#bytes > BYTES_AT_ONCE && this.#next.size > 0))
+      await this.#batch;
   }
 
   async settled(): Promise<ImportReport> {
@@ -178,26 +179,26 @@ class ImportRun {
   }
 
   async #idle(): Promise<void> {
-    while (this.#wave !== undefined) await this.#wave;
+    while (this.#batch !== undefined) await this.#batch;
   }
 
-  async #goOut(): Promise<void> {
+  async #runBatch(): Promise<void> {
     const beganMs = performance.now();
     const lines = [...this.#next.values()];
     this.#next.clear();
     const newKeys = await this.#newKeys.among(lines.map(({ command }) => command));
     await Promise.all(
       lines.map(async ({ line, command }) => {
-        await this.#carryOut(line, command, newKeys.has(command));
+        await this.#importLine(line, command, newKeys.has(command));
         this.#bytes -= line.bytes?.length ?? 0;
       }),
     );
     this.#size.took(performance.now() - beganMs);
-    this.#wave = this.#next.size > 0 ? this.#goOut() : undefined;
+    this.#batch = this.#next.size > 0 ? this.#runBatch() : undefined;
   }
 
   /** Never rejects. An error is recorded as the line's failure. */
-  async #carryOut(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
+  async #importLine(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
     try {
       await this.#write(line, asked, isNew);
       // Only a line that had to wait proves that the devices are back. Other lines may have different owners.
@@ -209,7 +210,7 @@ class ImportRun {
         !this.#areAway(error.facts.silent) &&
         (await this.#mayBeBack(hasWaited))
       )
-        await this.#carryOut(line, asked, false, true);
+        await this.#importLine(line, asked, false, true);
       else this.#fail(line, error);
     }
   }
@@ -238,8 +239,8 @@ class ImportRun {
   }
 
   #import(command: Exclude<ImportCommand, { readonly kind: 'record' }>, isNew: boolean): Promise<Outcome> {
-    if (command.kind === 'import-bucket') return executePatiently(this.#engine, command);
-    return executePatiently(this.#engine, {
+    if (command.kind === 'import-bucket') return executeWithRetry(this.#engine, command);
+    return executeWithRetry(this.#engine, {
       ...command,
       ...(this.#isHereEnough && { acceptsStale: true }),
       ...(isNew && { isNew }),
@@ -277,7 +278,7 @@ class ImportRun {
     )
       return outcome;
     const { bucket, key } = command;
-    const brought = await bringBack(
+    const brought = await overwriteFromBackup(
       this.#reach,
       { bucket, key },
       command.kind === 'record' ? [command] : command.siblings,

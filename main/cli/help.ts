@@ -202,7 +202,7 @@ export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] 
 /** Suggests the option for an abbreviated or mistyped `--typed`. */
 export function closestOption(name: CommandName, typed: string): string | undefined {
   return optionsOf(name).find(
-    (option) => option.startsWith(`${typed}-`) || isOneSlip(typed, option) || isOneSlip(option, typed),
+    (option) => option.startsWith(`${typed}-`) || isOneTypo(typed, option) || isOneTypo(option, typed),
   );
 }
 
@@ -226,12 +226,12 @@ Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible
 export function closestCommand(name: string): string | undefined {
   if (Object.hasOwn(OTHER_NAMES, name)) return OTHER_NAMES[name];
   return ['start', ...Object.keys(COMMAND_HELP)].find(
-    (command) => isOneSlip(name, command) || isOneSlip(command, name),
+    (command) => isOneTypo(name, command) || isOneTypo(command, name),
   );
 }
 
 /** Detects one inserted letter, one replaced letter or two transposed letters. */
-function isOneSlip(typed: string, meant: string): boolean {
+function isOneTypo(typed: string, meant: string): boolean {
   const at = [...typed].findIndex((letter, index) => letter !== meant[index]);
   if (at < 0) return false;
   const [rest, wanted] = [typed.slice(at), meant.slice(at)];

@@ -13,14 +13,14 @@ import type {
   Result,
 } from '../contract/index.ts';
 import { typeOfName } from '../formats/name-type.ts';
-import { whoWrote } from '../formats/who-wrote.ts';
+import { formatAuthor } from '../formats/author.ts';
 import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
-import { at, BrokenOff, type Ask, type MemberClient } from './member-client.ts';
+import { at, ConnectionLost, type MemberRequest, type MemberClient } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../formats/shell-word.ts';
 import { show, showName, table } from './table.ts';
@@ -328,13 +328,17 @@ async function remove(call: Invocation, context: string): Promise<ExitCode> {
 }
 
 /** A failed write may have reached some devices. Retrying with the same id avoids a second sibling. */
-async function sendWrite(call: Invocation, ask: Ask, send: MemberClient['json'] = call.client.json): Promise<ExitCode> {
+async function sendWrite(
+  call: Invocation,
+  ask: MemberRequest,
+  send: MemberClient['json'] = call.client.json,
+): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
   try {
     return printWritten(call, await send({ ...ask, headers: { ...ask.headers, 'idempotency-key': id } }));
   } catch (error) {
     const isInDoubt =
-      error instanceof BrokenOff || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
+      error instanceof ConnectionLost || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
     if (isInDoubt)
       call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
     throw error;
@@ -367,7 +371,7 @@ function printWritten(call: Invocation, answer: unknown): ExitCode {
 }
 
 function writerOf({ writtenBy, writtenByName, writtenByPerson }: Sibling): string {
-  return whoWrote({ id: writtenBy, name: writtenByName, person: writtenByPerson });
+  return formatAuthor({ id: writtenBy, name: writtenByName, person: writtenByPerson });
 }
 
 function printSiblings(call: Invocation, result: ReadResult): void {

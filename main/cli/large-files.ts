@@ -9,7 +9,7 @@ import type { Sibling } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import { bytesOfFile, openFile } from './files.ts';
 import type { Invocation } from './invocation.ts';
-import { BrokenOff, type Ask } from './member-client.ts';
+import { ConnectionLost, type MemberRequest } from './member-client.ts';
 
 /** A body that is larger than a value. */
 export interface LargeBody {
@@ -45,7 +45,7 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
 }
 
 /** Uploads a large body, and returns the member's response. */
-export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask: Ask): Promise<unknown> {
+export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask: MemberRequest): Promise<unknown> {
   if (file === undefined) return call.client.json({ ...ask, body: rest });
   rest.destroy();
   const { size } = file;
@@ -62,8 +62,8 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
   try {
     return await call.client.json({ ...ask, query: { ...ask.query, upload }, headers, body });
   } catch (error) {
-    throw error instanceof BrokenOff
-      ? new BrokenOff(
+    throw error instanceof ConnectionLost
+      ? new ConnectionLost(
           5,
           'the member stopped in the middle of the file. Start it and write the same file again: that goes on where it stopped',
         )
@@ -80,7 +80,7 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
  */
 export async function* receiveLarge(
   call: Invocation,
-  { path, query }: Ask,
+  { path, query }: MemberRequest,
   { dot, file }: Sibling,
 ): AsyncGenerator<Buffer, void> {
   const size = file?.size ?? 0;
@@ -114,7 +114,7 @@ export async function* receiveLarge(
 }
 
 /** Returns how many bytes the member already has, up to the first part that differs from the local file. */
-async function receivedOf(call: Invocation, path: string, { path: key, query }: Ask): Promise<number> {
+async function receivedOf(call: Invocation, path: string, { path: key, query }: MemberRequest): Promise<number> {
   const { partBytes, hashes } = (await call.client.json({ path: `${key}/upload`, query: query ?? {} })) as {
     readonly partBytes: number;
     readonly hashes: readonly string[];

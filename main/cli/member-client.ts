@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { socketPath } from '../device/data-dir.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
-export interface Ask {
+export interface MemberRequest {
   readonly method?: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly query?: Readonly<Record<string, string | undefined>>;
@@ -16,19 +16,19 @@ export interface Ask {
 
 export interface MemberClient {
   /** Returns the response stream. @throws CliError if the member is unreachable or responds with an error. */
-  stream(ask: Ask): Promise<IncomingMessage>;
+  stream(ask: MemberRequest): Promise<IncomingMessage>;
   /** Like `stream`, but parses the response as JSON. */
-  json(ask: Ask): Promise<unknown>;
+  json(ask: MemberRequest): Promise<unknown>;
 }
 
 /** The connection closed before the response was complete, so the request may or may not have taken effect. */
-export class BrokenOff extends CliError {}
+export class ConnectionLost extends CliError {}
 
 /** @throws CliError when the path of the data dir is too long for a socket. */
 export function memberClient(dataDir: string): MemberClient {
   const path = socketPath(dataDir);
   if (path === undefined) throw new CliError(5, `the path ${dataDir} is too long for a socket`);
-  const stream = async (ask: Ask): Promise<IncomingMessage> => {
+  const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
     const answer = await send(path, dataDir, ask);
     if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
     return answer;
@@ -44,7 +44,7 @@ export function at(...parts: readonly string[]): string {
   return `/v1/${parts.map(encodeURIComponent).join('/')}`;
 }
 
-function send(socket: string, dataDir: string, ask: Ask): Promise<IncomingMessage> {
+function send(socket: string, dataDir: string, ask: MemberRequest): Promise<IncomingMessage> {
   const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value]],
   );
@@ -78,7 +78,7 @@ function lost(error: Error, dataDir: string): CliError {
   if (['EACCES', 'EPERM'].includes(code))
     return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
   if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} does not answer`);
-  return new BrokenOff(
+  return new ConnectionLost(
     5,
     `the member on ${dataDir} stopped before it had answered: what it was asked to do may be done`,
   );

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { DoorInfo, NeighbourInfo, NeighboursInfo, Status } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at, type Ask } from './member-client.ts';
+import { at, type MemberRequest } from './member-client.ts';
 import { show, table } from './table.ts';
 
 /** Discovery usually takes less than 3 s. */
@@ -23,7 +23,7 @@ export async function near(call: Invocation): Promise<ExitCode> {
 
 /** Accepts pairing requests until one device is admitted. Exits with 4 if pairing ends first. */
 export async function admit(call: Invocation): Promise<ExitCode> {
-  const door = async (ask: Omit<Ask, 'path'> = {}): Promise<DoorInfo> =>
+  const door = async (ask: Omit<MemberRequest, 'path'> = {}): Promise<DoorInfo> =>
     (await call.client.json({ ...ask, path: at('door') })) as DoorInfo;
   let info = await door({ method: 'PUT' });
   call.warn(

@@ -1,7 +1,7 @@
 /** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { folderRefusal } from '../status/folder.ts';
+import { explainFolderError } from '../status/folder.ts';
 import { openStoredRecords, type StoredRecords } from '../backup/stored-records.ts';
 import { inAscii } from './ascii-json.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
@@ -41,7 +41,7 @@ async function opened(folder: string): Promise<StoredRecords> {
       5,
       isInUse
         ? `Ringleaf runs on ${folder}: close it first, or export without --from`
-        : `${folder} cannot be read: ${await folderRefusal(folder, error)}`,
+        : `${folder} cannot be read: ${await explainFolderError(folder, error)}`,
     );
   });
   if (records === undefined)

@@ -13,11 +13,11 @@ import type {
   SearchPage,
   Status,
 } from '../contract/index.ts';
-import { whoWrote } from '../formats/who-wrote.ts';
+import { formatAuthor } from '../formats/author.ts';
 import { namesOf } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at, type Ask } from './member-client.ts';
+import { at, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
@@ -214,7 +214,7 @@ export function invite(call: Invocation): Promise<ExitCode> {
 function invitesTable(all: readonly InviteInfo[]): string {
   const rows = all.map(({ inviteId, madeAt, expiresAt, used }) => [
     inviteId,
-    used === null ? 'open' : `used by ${whoWrote({ id: used.by, name: used.byName, person: used.byPerson })}`,
+    used === null ? 'open' : `used by ${formatAuthor({ id: used.by, name: used.byName, person: used.byPerson })}`,
     madeAt,
     expiresAt,
     used?.at,
@@ -266,7 +266,7 @@ export async function remove(call: Invocation): Promise<ExitCode> {
       memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
   );
   if (named.length > 1) throw new CliError(1, `${named.length} members are called ${wanted}: give the id`);
-  const ask: Ask = { method: 'POST', path: at('members', named[0]?.memberId ?? wanted, 'remove') };
+  const ask: MemberRequest = { method: 'POST', path: at('members', named[0]?.memberId ?? wanted, 'remove') };
   return show<MemberInfo>(call, ask, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }
 
@@ -277,7 +277,7 @@ export async function watch(call: Invocation): Promise<ExitCode> {
 }
 
 /** Without `--json`, fills a page that deleted keys have shortened from the following pages. */
-async function showPage(call: Invocation, ask: Ask, toText: (page: KeyPage) => string): Promise<ExitCode> {
+async function showPage(call: Invocation, ask: MemberRequest, toText: (page: KeyPage) => string): Promise<ExitCode> {
   let page = (await call.client.json(ask)) as KeyPage;
   const limit = Number(call.option('limit') ?? ROWS);
   while (!call.json && page.next !== undefined && page.keys.length < limit) {
@@ -291,7 +291,7 @@ async function showPage(call: Invocation, ask: Ask, toText: (page: KeyPage) => s
   return 0;
 }
 
-async function show<T>(call: Invocation, ask: Ask, toText: (answer: T) => string): Promise<ExitCode> {
+async function show<T>(call: Invocation, ask: MemberRequest, toText: (answer: T) => string): Promise<ExitCode> {
   const answer = await call.client.json(ask);
   call.out(call.json ? `${JSON.stringify(answer)}\n` : toText(answer as T));
   return 0;

@@ -3,14 +3,14 @@ import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ErrorCode, ImportReport, SheetReport } from '../contract/index.ts';
-import { ROWS_TOLD_MAX } from '../sheets/sheet.ts';
+import { REPORTED_ROWS_MAX } from '../sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
 import { backupOf } from './backup-of.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
 import type { Invocation } from './invocation.ts';
-import { at, BrokenOff, type Ask } from './member-client.ts';
+import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
@@ -147,7 +147,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
   const query = { ...(call.dryRun && { dryRun: 'true' }), ...(call.bringsBack && { bringBack: 'true' }) };
-  const ask: Ask = {
+  const ask: MemberRequest = {
     method: 'POST',
     path: at('import'),
     query,
@@ -197,7 +197,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     dryRun: call.dryRun ? 'true' : undefined,
     respelled: call.findsRespelled ? 'true' : undefined,
   };
-  const ask: Ask = {
+  const ask: MemberRequest = {
     method: 'POST',
     path: at('buckets', bucket, 'import'),
     query,
@@ -272,7 +272,7 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
   const rows =
     respelled.length === 1
       ? '1 row seems'
-      : `${respelled.length < ROWS_TOLD_MAX ? '' : 'at least '}${respelled.length} rows seem`;
+      : `${respelled.length < REPORTED_ROWS_MAX ? '' : 'at least '}${respelled.length} rows seem`;
   const seem = `${rows} to be about records that are there, whose names a spreadsheet has written otherwise, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
   call.warn(
     dryRun
@@ -282,9 +282,9 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
 }
 
 /** @throws CliError with advice on resuming if the member stopped during the import. */
-function finished(call: Invocation, ask: Ask): Promise<unknown> {
+function finished(call: Invocation, ask: MemberRequest): Promise<unknown> {
   return call.client.json(ask).catch((error: unknown) => {
-    throw error instanceof BrokenOff && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
+    throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
   });
 }
 

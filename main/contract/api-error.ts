@@ -62,7 +62,7 @@ const DISK_REFUSES: readonly unknown[] = ['STORE_READ_ONLY', 'ENOSPC', 'EDQUOT',
 /**
  * Converts a disk's write error to `STORE_READ_ONLY`, so that it is not reported as a bug. Other errors pass through.
  */
-export function expectedOf(error: unknown): unknown {
+export function fromDiskError(error: unknown): unknown {
   if (
     error instanceof ApiError ||
     !(error instanceof Error) ||

@@ -1,5 +1,5 @@
 /** Whether the system keychain can store the device key, determined without prompting the user. */
-export interface KeychainStanding {
+export interface KeychainStatus {
   readonly isUsable: boolean;
   /** The keychain's name for use in a sentence, or the reason why it is unusable. Already translated. */
   readonly words: string;
@@ -14,7 +14,7 @@ export interface DesktopState {
   readonly keyNames: boolean;
   /** Takes effect at the next start. */
   readonly spelling: boolean;
-  readonly keychain: KeychainStanding;
+  readonly keychain: KeychainStatus;
   /** The result or error message of the last action, or an empty string. */
   readonly said: string;
 }

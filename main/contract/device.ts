@@ -67,7 +67,7 @@ export interface NewPhone {
   readonly expiresAt: string;
 }
 
-export interface PhoneDesk {
+export interface PhoneRegistry {
   list(): Phones;
   /** @param init `host`: one of `hosts`. @throws ApiError `NO_TEAM`, `BAD_REQUEST`, `OVERLOADED`. */
   add(init: { readonly name: string; readonly host?: string }): Promise<NewPhone>;

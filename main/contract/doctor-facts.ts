@@ -10,7 +10,7 @@ export interface InterfaceFact {
   readonly internal: boolean;
 }
 
-/** See `p2p/libp2p/dial-failure.ts` for the meaning of each outcome. */
+/** See `p2p/libp2p/dialling/dial-failure.ts` for the meaning of each outcome. */
 export type DialOutcome =
   | 'reached'
   | 'knocking'
@@ -39,7 +39,7 @@ export interface DialFact {
 }
 
 /** Network observations since startup. */
-export interface NetworkSeen {
+export interface NetworkObservations {
   readonly sinceMs: number;
   /** `deafOn` lists the local addresses that do not even receive their own mDNS queries. */
   readonly mdns: {
@@ -59,7 +59,7 @@ export interface NetworkSeen {
   readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
 
-export interface NetworkFacts extends NetworkSeen {
+export interface NetworkFacts extends NetworkObservations {
   /** Previously advertised ports that another program held at startup. */
   readonly portsLost: readonly number[];
 }

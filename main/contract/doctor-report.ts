@@ -64,10 +64,10 @@ export interface DialResult {
 }
 
 /** "Nothing is wrong" sorts before notes. */
-const GRAVITY: readonly Severity[] = ['problem', 'warning', 'ok', 'note'];
+const SEVERITY_ORDER: readonly Severity[] = ['problem', 'warning', 'ok', 'note'];
 
-export function byGravity(findings: readonly Finding[]): readonly Finding[] {
-  return findings.toSorted((a, b) => GRAVITY.indexOf(a.severity) - GRAVITY.indexOf(b.severity));
+export function bySeverity(findings: readonly Finding[]): readonly Finding[] {
+  return findings.toSorted((a, b) => SEVERITY_ORDER.indexOf(a.severity) - SEVERITY_ORDER.indexOf(b.severity));
 }
 
 /** True if the severity calls for no action. */

@@ -81,7 +81,7 @@ export interface SheetColumn {
 /** The progress of a spreadsheet import that the window runs. */
 export interface SheetPart extends SheetSource {
   /** Available as soon as the file is parsed. */
-  readonly columns: readonly SheetColumnSeen[];
+  readonly columns: readonly SheetColumnPreview[];
   readonly rows: number;
   /** The number of rows processed so far. */
   readonly done: number;
@@ -92,7 +92,7 @@ export interface SheetPart extends SheetSource {
   readonly report?: SheetReport;
 }
 
-export interface SheetColumnSeen extends SheetColumn {
+export interface SheetColumnPreview extends SheetColumn {
   /** The first distinct values of the column. */
   readonly examples: readonly string[];
 }

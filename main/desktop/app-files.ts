@@ -52,7 +52,7 @@ export function isAppUrl(text: string): boolean {
 }
 
 /** Only web and mail URLs may be passed to the system. Other schemes could launch a program. */
-export function isOutsideUrl(text: string): boolean {
+export function isExternalUrl(text: string): boolean {
   return (
     text.length <= OUTSIDE_CHARS_MAX &&
     URL.canParse(text) &&

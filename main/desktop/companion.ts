@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
-import type { DesktopRequest, DesktopState, KeychainStanding } from '../contract/desktop.ts';
+import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/desktop.ts';
 import type { Launch } from './launch.ts';
-import { type ConflictKey, notificationWords } from './conflict-news.ts';
+import { type ConflictKey, notificationText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { MemberWatch } from './member-watch.ts';
@@ -24,7 +24,7 @@ const NOTIFICATIONS_KEPT = 8;
 export interface CompanionParts {
   readonly launch: Launch;
   readonly log: ShellLog;
-  readonly keychain: { readonly standing: KeychainStanding };
+  readonly keychain: { readonly status: KeychainStatus };
   /** Folder of the tray's images. */
   readonly icons: string;
   /** Shows the window. `null` keeps the current route. */
@@ -41,12 +41,12 @@ export class Companion {
   readonly #settings: SettingsFile;
   readonly #shownNotifications: Notification[] = [];
   #tray: TrayIcon | null = null;
-  #said = '';
+  #lastMessage = '';
 
   constructor(parts: CompanionParts) {
     this.#parts = parts;
     this.#settings = new SettingsFile(join(parts.launch.dataDir, 'desktop.json'));
-    this.watch = new MemberWatch({ onFacts: () => this.#drawTray(), onNews: (keys) => this.#notify(keys) });
+    this.watch = new MemberWatch({ onFacts: () => this.#drawTray(), onConflicts: (keys) => this.#notify(keys) });
   }
 
   get hasTray(): boolean {
@@ -66,7 +66,7 @@ export class Companion {
     if (!(await hasTrayHost(process.platform))) return;
     this.#tray = new TrayIcon(this.#parts.icons, (action) => this.#onTray(action));
     this.#drawTray();
-    this.#tell();
+    this.#publishState();
   }
 
   /** Asks whether closing the window should keep the app running, and stores the answer. Returns `null` on cancel. */
@@ -98,14 +98,14 @@ export class Companion {
       notifications,
       keyNames,
       spelling,
-      keychain: this.#parts.keychain.standing,
-      said: this.#said,
+      keychain: this.#parts.keychain.status,
+      said: this.#lastMessage,
     };
   }
 
   onRequest(request: DesktopRequest, window: BrowserWindow): void {
     if (request.type === 'change') this.#change(request.change);
-    if (request.type === 'state' || request.type === 'open-file') this.#tell();
+    if (request.type === 'state' || request.type === 'open-file') this.#publishState();
     if (request.type === 'language' && isLanguageChoice(request.choice)) this.#setLanguage(request.choice);
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
@@ -128,7 +128,7 @@ export class Companion {
     if (canceled || filePath === '') return;
     try {
       await writeFile(filePath, await this.#diagnostics(at), { mode: 0o600 });
-      this.#tell(t('diagnosticsSaved'));
+      this.#publishState(t('diagnosticsSaved'));
     } catch (error) {
       this.#failed(t.phrase('diagnosticsFailed'), error);
     }
@@ -161,7 +161,7 @@ export class Companion {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
       if (Object.keys(settings).length > 0) this.#settings.change(settings);
-      this.#tell('');
+      this.#publishState('');
     } catch (error) {
       this.#failed(t.phrase('settingFailed'), error);
     }
@@ -169,12 +169,12 @@ export class Companion {
   }
 
   #failed(summary: Phrase, error: unknown): void {
-    this.#parts.log.say('error', summary.text, errorFacts(error));
-    this.#tell(`${translate(summary)} ${error instanceof Error ? error.message : String(error)}`);
+    this.#parts.log.write('error', summary.text, errorFacts(error));
+    this.#publishState(`${translate(summary)} ${error instanceof Error ? error.message : String(error)}`);
   }
 
-  #tell(said = this.#said): void {
-    this.#said = said;
+  #publishState(said = this.#lastMessage): void {
+    this.#lastMessage = said;
     this.#parts.onState(this.state());
   }
 
@@ -183,7 +183,7 @@ export class Companion {
       this.#tray?.show(trayModel(this.watch.facts, !this.#settings.now.notifications));
     } catch (error) {
       this.#tray = null;
-      this.#parts.log.say('warn', 'The tray took no icon.', errorFacts(error));
+      this.#parts.log.write('warn', 'The tray took no icon.', errorFacts(error));
     }
   }
 
@@ -197,7 +197,7 @@ export class Companion {
   #notify(keys: readonly ConflictKey[]): void {
     const { notifications, keyNames } = this.#settings.now;
     if (!notifications || !Notification.isSupported()) return;
-    const { title, body, route } = notificationWords(keys, keyNames);
+    const { title, body, route } = notificationText(keys, keyNames);
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#parts.onOpen(route));
     // On macOS, every notification of an unsigned app fails.

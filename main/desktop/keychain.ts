@@ -1,6 +1,6 @@
 import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
-import { KEYCHAIN_FORGOT, type KeychainAnswer, type KeychainAsk } from '../device/keychain-messages.ts';
-import type { KeychainStanding } from '../contract/desktop.ts';
+import { KEYCHAIN_FORGOT, type KeychainResponse, type KeychainRequest } from '../device/keychain-messages.ts';
+import type { KeychainStatus } from '../contract/desktop.ts';
 import { t } from './messages.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { translate } from '../shared/i18n/translator.ts';
@@ -60,12 +60,12 @@ export class SystemKeychain {
   }
 
   /** Does not access the keychain, so it never prompts. */
-  get standing(): KeychainStanding {
+  get status(): KeychainStatus {
     const name = this.#name;
     return { isUsable: name !== undefined, words: t(name ?? 'noKeychain') };
   }
 
-  async answer({ id, verb, bytes }: KeychainAsk): Promise<KeychainAnswer> {
+  async answer({ id, verb, bytes }: KeychainRequest): Promise<KeychainResponse> {
     // The window shows a refusal to seal. A refusal to open becomes part of the member's startup error, which is logged.
     const refusal = (phrase: Phrase) =>
       ({ type: 'keychain', id, refusal: verb === 'seal' ? translate(phrase) : phrase.text }) as const;

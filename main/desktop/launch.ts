@@ -17,7 +17,7 @@ const WITH_VALUE: ReadonlySet<string> = new Set([
   '--machine',
   '--partitions',
 ]);
-const ALONE: ReadonlySet<string> = new Set(['--no-mdns', '--no-dht']);
+const FLAGS: ReadonlySet<string> = new Set(['--no-mdns', '--no-dht']);
 
 export interface Launch {
   readonly dataDir: string;
@@ -29,7 +29,7 @@ export interface Launch {
   readonly dataDirArgs: readonly string[];
 }
 
-export interface LaunchSurroundings {
+export interface LaunchEnvironment {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The OS's per-user application data folder. */
   readonly appData: string;
@@ -39,7 +39,7 @@ export interface LaunchSurroundings {
  * Parses the command line. It also contains Chromium's switches, so only known options are read. Options after a deep
  * link are ignored, because the link's author may have injected them.
  */
-export function launchOf(argv: readonly string[], surroundings: LaunchSurroundings): Launch {
+export function launchOf(argv: readonly string[], surroundings: LaunchEnvironment): Launch {
   const linkAt = argv.findIndex(looksLikeDeepLink);
   const options = knownOptions(linkAt < 0 ? argv : argv.slice(0, linkAt));
   const asked = options.dataDir ?? surroundings.env['RINGLEAF_DATA_DIR'];
@@ -56,7 +56,7 @@ export function launchOf(argv: readonly string[], surroundings: LaunchSurroundin
 }
 
 /** Arguments for a relaunch, with a visible window and the new deep link, if any. */
-export function argsAnew(argv: readonly string[], link: DeepLink | null): string[] {
+export function relaunchArgs(argv: readonly string[], link: DeepLink | null): string[] {
   const kept = argv.filter((argument) => argument !== HIDDEN_SWITCH && !looksLikeDeepLink(argument));
   return link === null ? kept : [...kept, linkOf(link)];
 }
@@ -66,7 +66,7 @@ function knownOptions(argv: readonly string[]): { dataDir: string | undefined; r
   let dataDir: string | undefined;
   for (let at = 0; at < argv.length; at += 1) {
     const [name = '', inline] = splitOption(argv[at] ?? '');
-    if (ALONE.has(name) && inline === undefined) rest.push(name);
+    if (FLAGS.has(name) && inline === undefined) rest.push(name);
     if (name !== '--data-dir' && !WITH_VALUE.has(name)) continue;
     const value = inline ?? argv[(at += 1)];
     if (value === undefined) continue;

@@ -98,7 +98,7 @@ function tailOf(file: string, bytesMax: number): string {
 }
 
 /** Splits a text stream into lines. Overlong lines are emitted early. */
-export function lineCutter(onLine: (line: string) => void): (text: string) => void {
+export function lineSplitter(onLine: (line: string) => void): (text: string) => void {
   let rest = '';
   return (text) => {
     const lines = (rest + text).split('\n');
@@ -120,20 +120,20 @@ export class ShellLog {
 
   constructor(path: string) {
     this.file = new LogFile(path);
-    this.#cut = lineCutter((line) => this.file.write(line));
+    this.#cut = lineSplitter((line) => this.file.write(line));
     // The terminal that started the app may have been closed.
     process.stderr.on('error', () => undefined);
   }
 
   /** @param message A constant string. Variable data belongs in `facts`. */
-  say(level: ShellLevel, message: string, facts: Readonly<Record<string, unknown>> = {}): void {
-    this.take(
+  write(level: ShellLevel, message: string, facts: Readonly<Record<string, unknown>> = {}): void {
+    this.append(
       `${JSON.stringify({ level: LEVELS[level], time: Date.now(), pid: process.pid, scope: 'shell', ...facts, msg: message })}\n`,
     );
   }
 
   /** Appends raw output from the member. */
-  take(text: string): void {
+  append(text: string): void {
     process.stderr.write(text);
     this.#cut(text);
   }

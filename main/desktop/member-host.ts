@@ -1,4 +1,4 @@
-import { type KeychainAnswer, type KeychainAsk, keychainAskOf } from '../device/keychain-messages.ts';
+import { type KeychainResponse, type KeychainRequest, parseKeychainRequest } from '../device/keychain-messages.ts';
 import {
   RESTART_INITIAL,
   restartStep,
@@ -9,7 +9,7 @@ import {
 
 /** Messages of the member process to its host. */
 export type MemberMessage =
-  | KeychainAsk
+  | KeychainRequest
   | { readonly type: 'ready' }
   /** The device key is encrypted, and the member is waiting for the passphrase. */
   | { readonly type: 'locked'; readonly wasWrong: boolean }
@@ -26,7 +26,7 @@ export interface MemberProcess<Port> {
   readonly kill: () => void;
   readonly addClient: (port: Port) => void;
   readonly unlock: (passphrase: string) => void;
-  readonly answer: (answer: KeychainAnswer) => void;
+  readonly answer: (answer: KeychainResponse) => void;
 }
 
 export interface HostClock {
@@ -44,7 +44,7 @@ export interface MemberHostParts<Port> {
   /** Called when the member needs the passphrase. Reply with `unlock`. */
   readonly onLocked: (wasWrong: boolean) => void;
   /** Never rejects. May wait for the user to unlock the keychain. */
-  readonly onKeychain: (ask: KeychainAsk) => Promise<KeychainAnswer>;
+  readonly onKeychain: (ask: KeychainRequest) => Promise<KeychainResponse>;
   readonly onSafeMode: (reason: string) => void;
 }
 
@@ -148,7 +148,7 @@ export class MemberHost<Port> {
   }
 
   /** A restarted member reuses request ids, so only the process that asked gets the answer. */
-  async #askKeychain(ask: KeychainAsk): Promise<void> {
+  async #askKeychain(ask: KeychainRequest): Promise<void> {
     const asking = this.#process;
     const answer = await this.#parts.onKeychain(ask);
     if (this.#process === asking) asking?.answer(answer);
@@ -160,7 +160,7 @@ export function memberMessageOf(raw: unknown): MemberMessage | null {
   if (typeof raw !== 'object' || raw === null || !('type' in raw)) return null;
   if (raw.type === 'ready') return { type: 'ready' };
   if (raw.type === 'locked') return { type: 'locked', wasWrong: 'wasWrong' in raw && raw.wasWrong === true };
-  if (raw.type === 'keychain') return keychainAskOf(raw);
+  if (raw.type === 'keychain') return parseKeychainRequest(raw);
   if (raw.type !== 'failed') return null;
   const exitCode = 'exitCode' in raw && Number.isInteger(raw.exitCode) ? Number(raw.exitCode) : -1;
   const said = 'message' in raw && typeof raw.message === 'string' ? raw.message : '';

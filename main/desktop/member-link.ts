@@ -65,7 +65,7 @@ export class MemberLink {
     } else if ('id' in data && typeof data.id === 'number') {
       const waiting = this.#settle(data.id);
       if ('result' in data) waiting?.resolve(data.result);
-      else waiting?.reject(new Error(refusalIn(data)));
+      else waiting?.reject(new Error(errorMessageIn(data)));
     }
   }
 
@@ -77,7 +77,7 @@ export class MemberLink {
   }
 }
 
-function refusalIn(frame: object): string {
+function errorMessageIn(frame: object): string {
   const error: unknown = 'error' in frame ? frame.error : null;
   const words: unknown = typeof error === 'object' && error !== null && 'message' in error ? error.message : null;
   return typeof words === 'string' ? words : 'the member refused';

@@ -27,7 +27,7 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
       if (running) child.postMessage({ type: 'stop' });
     },
     kill: () => {
-      if (running) killForGood(child.pid);
+      if (running) forceKill(child.pid);
     },
     addClient: (port) => child.postMessage({ type: 'client' }, [port]),
     unlock: (passphrase) => {
@@ -40,7 +40,7 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
 }
 
 /** `UtilityProcess.kill` sends SIGTERM, which a hung process cannot handle. */
-function killForGood(pid: number | undefined): void {
+function forceKill(pid: number | undefined): void {
   if (pid === undefined) return;
   try {
     process.kill(pid, 'SIGKILL');

@@ -1,23 +1,23 @@
 /** Tracks the member's status for the tray, and reports conflicts caused by other devices. */
 import type { ApiEvent } from '../contract/index.ts';
 import {
-  conflictNewsStep,
-  isOwnDoing,
-  NO_NEWS,
+  notificationStep,
+  isCausedLocally,
+  INITIAL_NOTIFICATION_STATE,
   type ConflictKey,
-  type ConflictNewsEvent,
-  type ConflictNewsState,
-} from './conflict-news.ts';
+  type NotificationEvent,
+  type NotificationState,
+} from './conflict-notifications.ts';
 import {
-  asksPeople,
-  conflictsSeen,
+  needsManualMerge,
+  parseConflictCount,
   factsOf,
-  mergesAlone,
-  siblingsSeen,
-  statusSeen,
+  isAutoMergeOn,
+  parseSiblings,
+  parseStatus,
   waitingOf,
-  type StatusSeen,
-} from './facts.ts';
+  type ParsedStatus,
+} from './member-responses.ts';
 import type { MemberLink } from './member-link.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -25,28 +25,28 @@ import { t } from './messages.ts';
 
 const POLL_MS = 10_000;
 /** Events within this time trigger a single refresh. */
-const SOON_MS = 500;
+const DEBOUNCE_MS = 500;
 /** The same limit as in the window's list of conflicts. */
 const CONFLICTS_COUNTED = 200;
 /** A part may come from a teammate over a slow network. */
 const PART_TIMEOUT_MS = 90_000;
 /** The most concurrent lookups of a conflict's origin. Further conflicts are reported unchecked. */
-const ASKED_MAX = 16;
+const LOOKUPS_MAX = 16;
 
 export interface MemberWatchParts {
   readonly onFacts: (facts: DesktopFacts) => void;
-  readonly onNews: (keys: readonly ConflictKey[]) => void;
+  readonly onConflicts: (keys: readonly ConflictKey[]) => void;
 }
 
 export class MemberWatch {
   readonly #parts: MemberWatchParts;
   #link: MemberLink | null = null;
   #phase: MemberPhase = 'starting';
-  #status: StatusSeen | null = null;
+  #status: ParsedStatus | null = null;
   #conflicts = 0;
   #safeModeReason: string | null = null;
-  #news: ConflictNewsState = NO_NEWS;
-  #newsTimer: NodeJS.Timeout | undefined;
+  #notifications: NotificationState = INITIAL_NOTIFICATION_STATE;
+  #notificationTimer: NodeJS.Timeout | undefined;
   #soon: NodeJS.Timeout | undefined;
   #asking = 0;
 
@@ -69,7 +69,7 @@ export class MemberWatch {
     this.#phase = 'running';
     this.#safeModeReason = null;
     this.#refreshSoon();
-    this.#tell();
+    this.#publishFacts();
   }
 
   /** Call when the member has exited. */
@@ -78,7 +78,7 @@ export class MemberWatch {
     this.#link = null;
     this.#phase = phase;
     this.#safeModeReason = safeModeReason;
-    this.#tell();
+    this.#publishFacts();
   }
 
   onEvent(event: ApiEvent): void {
@@ -99,7 +99,7 @@ export class MemberWatch {
   /** Queries what is still waiting for replication. Returns `null` if the member does not respond. */
   async waiting(): Promise<Waiting | null> {
     try {
-      const status = statusSeen(await this.#link?.call('status', {}));
+      const status = parseStatus(await this.#link?.call('status', {}));
       if (status === null) return null;
       const members = status.team === null ? [] : await this.#link?.call('members', {});
       return waitingOf(status, members);
@@ -133,14 +133,14 @@ export class MemberWatch {
 
   async #onConflict({ bucket, key }: ConflictKey): Promise<void> {
     const self = this.#status?.memberId;
-    if (self !== undefined && this.#asking < ASKED_MAX && (await this.#isOwn({ bucket, key }, self))) return;
+    if (self !== undefined && this.#asking < LOOKUPS_MAX && (await this.#isOwn({ bucket, key }, self))) return;
     this.#step({ type: 'conflict', bucket, key });
   }
 
   async #isOwn(one: ConflictKey, self: string): Promise<boolean> {
     this.#asking += 1;
     try {
-      return isOwnDoing(siblingsSeen(await this.#link?.call('get', { ...one, r: 'one' })), self, Date.now());
+      return isCausedLocally(parseSiblings(await this.#link?.call('get', { ...one, r: 'one' })), self, Date.now());
     } catch {
       return false;
     } finally {
@@ -148,25 +148,28 @@ export class MemberWatch {
     }
   }
 
-  #step(event: ConflictNewsEvent): void {
+  #step(event: NotificationEvent): void {
     const now = performance.now();
-    const { state, wakeAt, show } = conflictNewsStep(this.#news, event, now);
-    this.#news = state;
-    clearTimeout(this.#newsTimer);
+    const { state, wakeAt, show } = notificationStep(this.#notifications, event, now);
+    this.#notifications = state;
+    clearTimeout(this.#notificationTimer);
     if (wakeAt !== null) {
-      this.#newsTimer = setTimeout(() => this.#step({ type: 'timer' }), Math.max(0, Math.ceil(wakeAt - now))).unref();
+      this.#notificationTimer = setTimeout(
+        () => this.#step({ type: 'timer' }),
+        Math.max(0, Math.ceil(wakeAt - now)),
+      ).unref();
     }
-    if (show.length > 0) void this.#tellOf(show);
+    if (show.length > 0) void this.#report(show);
   }
 
   /** Skips conflicts that auto-merge will resolve. After a long separation it may still be running. */
-  async #tellOf(keys: readonly ConflictKey[]): Promise<void> {
+  async #report(keys: readonly ConflictKey[]): Promise<void> {
     const questions: ConflictKey[] = [];
     for (const [at, one] of keys.entries()) {
       try {
         const isLeft =
-          mergesAlone(await this.#link?.call('getBucket', { bucket: one.bucket })) &&
-          !asksPeople(await this.#link?.call('get', { ...one, r: 'one' }));
+          isAutoMergeOn(await this.#link?.call('getBucket', { bucket: one.bucket })) &&
+          !needsManualMerge(await this.#link?.call('get', { ...one, r: 'one' }));
         if (!isLeft) questions.push(one);
       } catch {
         // After one failure, skip the remaining lookups, which could each time out.
@@ -174,35 +177,35 @@ export class MemberWatch {
         break;
       }
     }
-    if (questions.length > 0) this.#parts.onNews(questions);
+    if (questions.length > 0) this.#parts.onConflicts(questions);
   }
 
   #refreshSoon(): void {
     this.#soon ??= setTimeout(() => {
       this.#soon = undefined;
       void this.#refresh();
-    }, SOON_MS).unref();
+    }, DEBOUNCE_MS).unref();
   }
 
   async #refresh(): Promise<void> {
     const link = this.#link;
     if (link === null) return;
     try {
-      const status = statusSeen(await link.call('status', {}));
+      const status = parseStatus(await link.call('status', {}));
       const inbox =
         status === null || status.team === null
           ? 0
-          : conflictsSeen(await link.call('conflicts', { limit: CONFLICTS_COUNTED }));
+          : parseConflictCount(await link.call('conflicts', { limit: CONFLICTS_COUNTED }));
       if (this.#link !== link) return;
       this.#status = status;
       this.#conflicts = inbox ?? this.#conflicts;
-      this.#tell();
+      this.#publishFacts();
     } catch {
       // The member has exited or is busy. The next refresh retries.
     }
   }
 
-  #tell(): void {
+  #publishFacts(): void {
     this.#parts.onFacts(this.facts);
   }
 }

@@ -48,7 +48,7 @@ export interface QuitRun {
   readonly visible: boolean;
 }
 
-export type QuitMove =
+export type QuitAction =
   | { readonly kind: 'quit' }
   | { readonly kind: 'wait' }
   | { readonly kind: 'show'; readonly words: string; readonly detail: string };
@@ -56,7 +56,7 @@ export type QuitMove =
 /**
  * @param now Monotonic time in milliseconds.
  * @param visible `false` for SIGTERM or the end of the session.
- * @param hasFiles See `quitMove`.
+ * @param hasFiles See `quitAction`.
  */
 export function beginQuit(now: number, visible: boolean, hasFiles = false): QuitRun {
   const isForFiles = visible && hasFiles;
@@ -72,7 +72,7 @@ export function afterFiles(run: QuitRun, now: number, hasFiles: boolean): QuitRu
 }
 
 /** Extends the deadline after the user clicks "Wait". */
-export function waitOn(run: QuitRun, now: number): QuitRun {
+export function extendDeadline(run: QuitRun, now: number): QuitRun {
   return { ...run, deadlineAt: now + WAIT_DEADLINE_MS, limitMs: WAIT_DEADLINE_MS, isForFiles: false };
 }
 
@@ -80,7 +80,7 @@ export function waitOn(run: QuitRun, now: number): QuitRun {
  * @param waiting `null` if the member does not respond.
  * @param hasFiles True while files are being uploaded or downloaded. Quitting would abort them.
  */
-export function quitMove(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitMove {
+export function quitAction(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitAction {
   if (now >= run.deadlineAt) return { kind: 'quit' };
   const limit = formatLimit(run.limitMs);
   const elapsedMs = now - run.askedAt;
@@ -116,7 +116,12 @@ export interface CloseFacts {
 }
 
 /** Decides what closing the window does. The window is hidden only if a tray can bring it back. */
-export function closeMove({ hasTray, closeToTray, quitting, isAdding }: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
+export function closeAction({
+  hasTray,
+  closeToTray,
+  quitting,
+  isAdding,
+}: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
   if (quitting) return 'close';
   if (hasTray && closeToTray !== false) return closeToTray === null ? 'ask' : 'hide';
   // Unlike closing, quitting waits for the uploads.

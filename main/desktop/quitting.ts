@@ -5,10 +5,10 @@ import {
   afterFiles,
   ANSWER_MAX_MS,
   beginQuit,
-  quitMove,
-  type QuitMove,
+  quitAction,
+  type QuitAction,
   type QuitRun,
-  waitOn,
+  extendDeadline,
   type Waiting,
 } from './quit-plan.ts';
 import { t } from './messages.ts';
@@ -34,7 +34,7 @@ export class Quitting {
   readonly #parts: QuittingParts;
   #run: QuitRun | null = null;
   #window: BrowserWindow | null = null;
-  #shown: Extract<QuitMove, { kind: 'show' }> | null = null;
+  #shown: Extract<QuitAction, { kind: 'show' }> | null = null;
   #allowed = false;
   #last: { readonly waiting: Waiting; readonly at: number } | null = null;
 
@@ -65,7 +65,7 @@ export class Quitting {
   onAction(url: string): void {
     if (this.#run === null) return;
     if (url === QUIT_NOW_URL) this.#finish();
-    if (url === QUIT_WAIT_URL) this.#run = waitOn(this.#run, performance.now());
+    if (url === QUIT_WAIT_URL) this.#run = extendDeadline(this.#run, performance.now());
     if (url === QUIT_STAY_URL) this.stay();
   }
 
@@ -84,7 +84,7 @@ export class Quitting {
       if (this.#run === null) return;
       const [now, hasFiles] = [performance.now(), this.#parts.hasFiles()];
       this.#run = afterFiles(this.#run, now, hasFiles);
-      const move = quitMove(this.#run, waiting, now, hasFiles);
+      const move = quitAction(this.#run, waiting, now, hasFiles);
       if (move.kind === 'quit') {
         this.#finish();
         return;
@@ -101,7 +101,7 @@ export class Quitting {
     return this.#last !== null && now - this.#last.at < ANSWER_MAX_MS ? this.#last.waiting : null;
   }
 
-  #show(move: Extract<QuitMove, { kind: 'show' }>): void {
+  #show(move: Extract<QuitAction, { kind: 'show' }>): void {
     if (this.#shown?.words === move.words && this.#shown.detail === move.detail) return;
     this.#shown = move;
     if (this.#window === null) this.#openWindow();

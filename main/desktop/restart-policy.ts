@@ -24,7 +24,7 @@ export const CRASH_WINDOW_MS = 120_000;
  * Invalid options (1) and an unusable data folder (5) would fail again. These codes count only if the member reports
  * them itself, because Node also exits with 1 after an uncaught error.
  */
-const HOPELESS_EXIT_CODES: readonly number[] = [1, 5];
+const FATAL_EXIT_CODES: readonly number[] = [1, 5];
 
 export interface Failure {
   readonly exitCode: number;
@@ -96,7 +96,7 @@ function onExited(state: RestartState, code: number | null, now: number): Restar
   if (state.phase !== 'starting' && state.phase !== 'running' && state.phase !== 'ending') return to(state);
   const crashes = [...state.crashes.filter((at) => now - at < CRASH_WINDOW_MS), now];
   const failure = state.failure ?? { exitCode: code ?? -1, message: endedWith(code) };
-  if (state.failure !== null && HOPELESS_EXIT_CODES.includes(failure.exitCode)) {
+  if (state.failure !== null && FATAL_EXIT_CODES.includes(failure.exitCode)) {
     return to({ phase: 'safe', crashes, failure }, { type: 'safe-mode', reason: failure.message });
   }
   if (crashes.length >= CRASHES_MAX) {

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, protocol, shell, type Session, type WebContents, type WebFrameMain } from 'electron';
-import { APP_SCHEME, appFileOf, isAppUrl, isHomeUrl, isOutsideUrl } from './app-files.ts';
+import { APP_SCHEME, appFileOf, isAppUrl, isHomeUrl, isExternalUrl } from './app-files.ts';
 import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from '../api/http/csp.ts';
 import { QUIT_URL, SAFE_MODE_URL, passphraseIn, UNLOCK_BODY_BYTES_MAX, UNLOCK_URL } from './pages.ts';
 import type { TeamFiles } from './team-files.ts';
@@ -89,7 +89,7 @@ function plain(status: number, text: string): Response {
 const PAGE_PERMISSIONS: readonly string[] = ['clipboard-sanitized-write', 'fullscreen'];
 
 /** Denies the page all other permissions, device access and requests to other hosts. */
-export function closeSession(session: Session, { spelling }: { readonly spelling: boolean }): void {
+export function restrictSession(session: Session, { spelling }: { readonly spelling: boolean }): void {
   session.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl, isMainFrame }) => {
     decide(PAGE_PERMISSIONS.includes(permission) && isMainFrame && isAppUrl(requestingUrl));
   });
@@ -124,7 +124,7 @@ export function hardenWebContents(rules: NavigationRules): void {
 function harden(contents: WebContents, rules: NavigationRules): void {
   contents.setWindowOpenHandler(({ url }) => {
     // Links in notes open in the system's browser or mail program, never in a new window.
-    if (isHomeUrl(contents.getURL()) && isOutsideUrl(url)) void shell.openExternal(url);
+    if (isHomeUrl(contents.getURL()) && isExternalUrl(url)) void shell.openExternal(url);
     return { action: 'deny' };
   });
   contents.on('will-attach-webview', (event) => event.preventDefault());

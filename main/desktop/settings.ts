@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { textOf, writeWhole } from './whole-file.ts';
+import { readTextOrEmpty, writeAtomically } from './small-files.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
 /** The desktop app's settings, stored in `desktop.json` in the data folder. */
@@ -43,7 +43,7 @@ export class SettingsFile {
 
   constructor(file: string) {
     this.#file = file;
-    this.#now = settingsOf(textOf(file));
+    this.#now = settingsOf(readTextOrEmpty(file));
   }
 
   get now(): DesktopSettings {
@@ -53,6 +53,6 @@ export class SettingsFile {
   /** @throws if the file cannot be written. The change still applies until the app exits. */
   change(change: Partial<DesktopSettings>): void {
     this.#now = { ...this.#now, ...change };
-    writeWhole(this.#file, `${JSON.stringify(this.#now, null, 1)}\n`);
+    writeAtomically(this.#file, `${JSON.stringify(this.#now, null, 1)}\n`);
   }
 }

@@ -25,27 +25,27 @@ const PATH = '/files/';
 const URL_CHARS_MAX = 16 * 1024;
 const READ_AHEAD = 4;
 /** The most URLs whose read errors are remembered. */
-const TROUBLES_MAX = 16;
+const ERRORS_MAX = 16;
 const RANGE = /^bytes=(\d+)-(\d*)$/;
 
 export class TeamFiles {
   readonly #read: ReadPart;
-  readonly #troubles = new Map<string, string>();
+  readonly #errors = new Map<string, string>();
 
   constructor(read: ReadPart) {
     this.#read = read;
   }
 
   /** The error message of the last read of this URL, or an empty string. */
-  troubleAt(url: string): string {
-    return this.#troubles.get(url) ?? '';
+  errorAt(url: string): string {
+    return this.#errors.get(url) ?? '';
   }
 
   /** Returns `null` if the URL is not a file URL. */
   answer({ url, headers }: Pick<Request, 'url' | 'headers'>): Response | null {
     const file = teamFileOf(url);
     if (file === null) return null;
-    this.#troubles.delete(url);
+    this.#errors.delete(url);
     const { size, contentType } = file;
     const range = rangeIn(headers.get('range'), size);
     const { start, end } = range ?? { start: 0, end: size };
@@ -91,9 +91,9 @@ export class TeamFiles {
   }
 
   #remember(url: string, error: unknown): void {
-    this.#troubles.set(url, error instanceof Error ? error.message : String(error));
-    const [oldest] = this.#troubles.keys();
-    if (this.#troubles.size > TROUBLES_MAX && oldest !== undefined) this.#troubles.delete(oldest);
+    this.#errors.set(url, error instanceof Error ? error.message : String(error));
+    const [oldest] = this.#errors.keys();
+    if (this.#errors.size > ERRORS_MAX && oldest !== undefined) this.#errors.delete(oldest);
   }
 }
 

@@ -54,7 +54,7 @@ export interface TrayModel {
 const TOOLTIP_CHARS_MAX = 120;
 
 export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): TrayModel {
-  const words = stateWords(facts);
+  const words = stateText(facts);
   const name = facts.team === null ? 'Ringleaf' : `Ringleaf: ${facts.team}`;
   const toMerge = t('trayConflicts', { count: facts.conflicts });
   const conflicts: readonly TrayItem[] =
@@ -82,7 +82,7 @@ export function trayState(facts: DesktopFacts): TrayState {
 }
 
 /** A short summary of the sync state. */
-export function stateWords(facts: DesktopFacts): string {
+export function stateText(facts: DesktopFacts): string {
   if (facts.problem !== null) return facts.problem;
   if (facts.phase === 'starting') return t('starting');
   if (facts.phase === 'stopped') return t('stopped');

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { BrowserWindow, nativeImage, screen } from 'electron';
 import { APP_ORIGIN, isHomeUrl } from './app-files.ts';
 import { SAFE_MODE_URL, UNLOCK_URL } from './pages.ts';
-import { textOf, writeWhole } from './whole-file.ts';
+import { readTextOrEmpty, writeAtomically } from './small-files.ts';
 import { WINDOW_DEFAULT, WINDOW_HEIGHT_MIN, WINDOW_WIDTH_MIN, windowStateOf, windowStateText } from './window-state.ts';
 
 const SAVE_DELAY_MS = 500;
@@ -20,7 +20,7 @@ export interface WindowParts {
 export function openWindow({ preload, icon, dataDir, hidden, spelling }: WindowParts): BrowserWindow {
   const stateFile = join(dataDir, 'window.json');
   const screens = screen.getAllDisplays().map((display) => display.workArea);
-  const { place, maximized } = windowStateOf(textOf(stateFile), screens);
+  const { place, maximized } = windowStateOf(readTextOrEmpty(stateFile), screens);
   const window = new BrowserWindow({
     ...(place ?? WINDOW_DEFAULT),
     minWidth: WINDOW_WIDTH_MIN,
@@ -115,7 +115,7 @@ function rememberPlace(window: BrowserWindow, stateFile: string): void {
 /** Failing to save the window position is not fatal. */
 function keepPlace(stateFile: string, text: string): void {
   try {
-    writeWhole(stateFile, text);
+    writeAtomically(stateFile, text);
   } catch (error) {
     console.error(`cannot remember the window: ${String(error)}`);
   }

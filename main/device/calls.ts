@@ -1,7 +1,7 @@
 /** Calls that configure this device: its names, its key and its phones. */
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../p2p/bounds.ts';
-import type { AccessInfo, KeyChoice, PhoneDesk } from '../contract/index.ts';
+import type { AccessInfo, KeyChoice, PhoneRegistry } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
 import { hexId, noParams, optional, person, title } from '../formats/schemas.ts';
 import type { NameChange } from './own-names.ts';
@@ -10,7 +10,7 @@ export interface DeviceHost {
   readonly name: string;
   /** The device's user; `null` if none was given. */
   readonly person: string | null;
-  readonly phones: PhoneDesk;
+  readonly phones: PhoneRegistry;
   /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`. */
   rename(change: NameChange): Promise<void>;
   /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join, win32 } from 'node:path';
-import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
+import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { StartError } from '../engine/start-error.ts';
 
 /** The active store. Archived stores have a suffix. */
@@ -51,16 +51,16 @@ export async function httpPort(dataDir: string): Promise<number | undefined> {
   return /^\d{1,5}$/.test(text) && Number(text) > 0 && Number(text) <= PORT_MAX ? Number(text) : undefined;
 }
 
-export async function keepHttpPort(dataDir: string, port: number): Promise<void> {
+export async function saveHttpPort(dataDir: string, port: number): Promise<void> {
   await writeDurably(join(dataDir, HTTP_PORT_FILE), Buffer.from(`${port}\n`));
 }
 
 /** Reads the list of authorized phones and their key hashes. */
-export function phonesKept(dataDir: string): Promise<Uint8Array | undefined> {
-  return readIfThere(join(dataDir, PHONES_FILE));
+export function readPhones(dataDir: string): Promise<Uint8Array | undefined> {
+  return readIfExists(join(dataDir, PHONES_FILE));
 }
 
-export async function keepPhones(dataDir: string, bytes: Uint8Array): Promise<void> {
+export async function savePhones(dataDir: string, bytes: Uint8Array): Promise<void> {
   await writeDurably(join(dataDir, PHONES_FILE), bytes);
 }
 
@@ -104,7 +104,7 @@ export async function removeStaleSocket(path: string): Promise<void> {
   await rm(path);
 }
 
-export async function readIfThere(path: string): Promise<Uint8Array | undefined> {
+export async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   try {
     return await readFile(path);
   } catch (error) {
@@ -118,7 +118,7 @@ export async function removeFile(path: string): Promise<void> {
 }
 
 /** Renames a file or folder to `<path>.<why>-<n>` with the first free `n`, and returns the new path. */
-export async function setAside(path: string, why: string): Promise<string> {
+export async function archivePath(path: string, why: string): Promise<string> {
   let n = 1;
   while (existsSync(`${path}.${why}-${n}`)) n += 1;
   await rename(path, `${path}.${why}-${n}`);

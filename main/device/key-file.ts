@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type KeyLock, readWrapped, WRAPPED_BYTES_MAX } from '../../p2p/libp2p/wrapped-key.ts';
+import { type KeyLock, readWrapped, WRAPPED_BYTES_MAX } from '../../p2p/libp2p/keys/wrapped-key.ts';
 import { KEY_FILE } from './new-identity.ts';
 
 /** Reads how a data folder's key is encrypted. Returns `null` if it is unencrypted or unreadable. */

@@ -1,7 +1,7 @@
 /** Keychain requests and responses between the member and Electron's main process, which alone has keychain access. */
 import { KEYCHAIN_SEALED_BYTES_MAX } from '../../p2p/bounds.ts';
 
-export interface KeychainAsk {
+export interface KeychainRequest {
   readonly type: 'keychain';
   /** Matches the response to the request. */
   readonly id: number;
@@ -10,7 +10,7 @@ export interface KeychainAsk {
   readonly bytes: Uint8Array;
 }
 
-export type KeychainAnswer = { readonly type: 'keychain'; readonly id: number } & (
+export type KeychainResponse = { readonly type: 'keychain'; readonly id: number } & (
   | { readonly bytes: Uint8Array }
   /** An error message for the user. */
   | { readonly refusal: string }
@@ -23,7 +23,7 @@ export const KEYCHAIN_FORGOT =
 const REFUSAL_CHARS_MAX = 500;
 
 /** Validates a request from the other process. Returns `null` for any other message. */
-export function keychainAskOf(raw: unknown): KeychainAsk | null {
+export function parseKeychainRequest(raw: unknown): KeychainRequest | null {
   const fields = fieldsOf(raw);
   if (fields === null) return null;
   const { id, verb, bytes } = fields;
@@ -32,7 +32,7 @@ export function keychainAskOf(raw: unknown): KeychainAsk | null {
 }
 
 /** Validates a response from the other process. Returns `null` for any other message. */
-export function keychainAnswerOf(raw: unknown): KeychainAnswer | null {
+export function parseKeychainResponse(raw: unknown): KeychainResponse | null {
   const fields = fieldsOf(raw);
   if (fields === null) return null;
   const { id, refusal, bytes } = fields;

@@ -38,7 +38,7 @@ export async function planListening(listen: readonly string[], recorded: readonl
     const known = portsIn(recorded, family, host).find(isUnplanned);
     // IPv6 shares the port of IPv4, so that one firewall rule covers both.
     const shared = host === '::' && lastPort !== undefined && isUnplanned(lastPort) ? lastPort : undefined;
-    lastPort = await keptPort(host, known ?? shared);
+    lastPort = await stablePort(host, known ?? shared);
     // If no port works, the host is unavailable, as `::` is on a system without IPv6.
     if (known !== undefined && lastPort !== known && lastPort !== 0) lost.add(known);
     planned.push(at(family, host, lastPort));
@@ -50,10 +50,10 @@ export async function planListening(listen: readonly string[], recorded: readonl
  * Checks that explicitly configured ports are free. Peers expect the device there, so there is no fallback.
  * @throws ApiError `CANNOT_LISTEN`.
  */
-export async function mustListen(listen: readonly string[]): Promise<void> {
+export async function assertCanListen(listen: readonly string[]): Promise<void> {
   for (const address of listen) {
     const [, , host, port] = LISTEN.exec(address) ?? [];
-    const obstacle = host === undefined || port === '0' ? undefined : await obstacleAt(host, Number(port));
+    const obstacle = host === undefined || port === '0' ? undefined : await listenError(host, Number(port));
     if (obstacle === undefined) continue;
     const isInUse = 'code' in obstacle && obstacle.code === 'EADDRINUSE';
     throw new ApiError(
@@ -64,7 +64,7 @@ export async function mustListen(listen: readonly string[]): Promise<void> {
 }
 
 /** Returns the known port if it is free, otherwise a random one from `OWN_PORTS`, or 0 to let the system choose. */
-export async function keptPort(host: string, known: number | undefined): Promise<number> {
+export async function stablePort(host: string, known: number | undefined): Promise<number> {
   if (known !== undefined && (await canListen(host, known))) return known;
   for (let picks = 0; picks < PICKS_MAX; picks += 1) {
     const port = randomInt(OWN_PORTS.first, OWN_PORTS.last + 1);
@@ -74,11 +74,11 @@ export async function keptPort(host: string, known: number | undefined): Promise
 }
 
 async function canListen(host: string, port: number): Promise<boolean> {
-  return (await obstacleAt(host, port)) === undefined;
+  return (await listenError(host, port)) === undefined;
 }
 
 /** Tries to listen, and resolves with the error if that fails. */
-function obstacleAt(host: string, port: number): Promise<Error | undefined> {
+function listenError(host: string, port: number): Promise<Error | undefined> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', resolve);

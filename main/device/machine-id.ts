@@ -13,7 +13,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
+import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 
 const ASK_TIMEOUT_MS = 3_000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
@@ -39,10 +39,10 @@ function hashed(own: string): string {
 async function askSystem(): Promise<string | undefined> {
   switch (process.platform) {
     case 'darwin':
-      return platformUuidIn(await said('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']));
+      return platformUuidIn(await outputOf('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']));
     case 'win32':
       return registryGuidIn(
-        await said(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), [
+        await outputOf(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), [
           'query',
           'HKLM\\SOFTWARE\\Microsoft\\Cryptography',
           '/v',
@@ -55,7 +55,7 @@ async function askSystem(): Promise<string | undefined> {
 }
 
 /** Runs a program and returns its output, or an empty string on failure or timeout. */
-async function said(program: string, args: readonly string[]): Promise<string> {
+async function outputOf(program: string, args: readonly string[]): Promise<string> {
   try {
     const { stdout } = await promisify(execFile)(program, [...args], {
       timeout: ASK_TIMEOUT_MS,

@@ -9,24 +9,24 @@ import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/membership.ts';
 
 /** The team credentials are kept both in the store and in a file beside it. */
-export const CHARTER_ROW = 'team';
-export const CHARTER_FILE = 'team.charter';
+export const CREDENTIALS_ROW = 'team';
+export const CREDENTIALS_FILE = 'team.charter';
 const FORMER_TEAM_ROW = 'former-team';
 /** The old member's rows: its record, clocks, boots and invites. */
 const OWN_ROWS = ['self/', 'invite/'];
 export const KEY_FILE = 'identity.key';
 /** Files inherited from the original folder. The last two are recreated at startup. */
-const OWN_FILES = [CHARTER_FILE, 'http-token', 'machine-id'];
+const OWN_FILES = [CREDENTIALS_FILE, 'http-token', 'machine-id'];
 
 /** Call with the store's lock held, before reading the identity. Safe to repeat after a crash. */
 export async function takeNewIdentity(dataDir: string, store: Store): Promise<void> {
-  const [team] = await rowsOf(store, CHARTER_ROW);
+  const [team] = await rowsOf(store, CREDENTIALS_ROW);
   const own = (await Promise.all(OWN_ROWS.map((prefix) => store.meta(prefix)))).flat();
   const batch: Mutation[] = own.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }));
   if (team !== undefined) {
     batch.push(
       { kind: 'meta', name: FORMER_TEAM_ROW, bytes: team },
-      { kind: 'meta', name: CHARTER_ROW, bytes: undefined },
+      { kind: 'meta', name: CREDENTIALS_ROW, bytes: undefined },
     );
   }
   await store.commit(batch);
@@ -43,7 +43,7 @@ export async function formerTeam(store: Store): Promise<Uint8Array | undefined> 
 }
 
 /** @throws ApiError `FOREIGN_RECORDS` if the stored records belong to another team. */
-export function mustBeFormer(
+export function assertFormerTeam(
   former: { readonly id: string; readonly name: string } | undefined,
   teamId: string | undefined,
 ): void {

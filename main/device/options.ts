@@ -12,7 +12,7 @@ import {
   ZONE_BYTES_MAX,
 } from '../../p2p/bounds.ts';
 import { isPersonName } from '../../p2p/index.ts';
-import { isTitle, PERSON_ERROR, spelled, titleError } from '../formats/names.ts';
+import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
 import { StartError } from '../engine/start-error.ts';
 
@@ -163,7 +163,7 @@ function toFlag(name: string, text: string | undefined): boolean {
 }
 
 function toTitle(option: string, text: string, bytesMax: number): string {
-  const title = spelled(text);
+  const title = normalizeName(text);
   if (isTitle(title, bytesMax)) return title;
   throw new StartError(1, `--${option}: ${titleError(bytesMax)}`);
 }
@@ -175,7 +175,7 @@ function optionalTitle(option: string, text: string | undefined, bytesMax: numbe
 /** An empty string clears the stored name. */
 function toPerson(text: string | undefined): string | null | undefined {
   if (text === undefined) return undefined;
-  const person = spelled(text);
+  const person = normalizeName(text);
   if (person === '') return null;
   if (isPersonName(person)) return person;
   throw new StartError(1, `--person: ${PERSON_ERROR}`);

@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { MEMBER_NAME_BYTES_MAX } from '../../p2p/bounds.ts';
 import { isPersonName } from '../../p2p/index.ts';
-import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
+import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { isTitle } from '../formats/names.ts';
-import { readIfThere } from './data-dir.ts';
+import { readIfExists } from './data-dir.ts';
 import type { StartOptions } from './options.ts';
 
 const NAMES_FILE = 'names.json';
@@ -52,14 +52,14 @@ export class OwnNames {
 
   static async open(dataDir: string, start: Pick<StartOptions, 'name' | 'isNamed' | 'person'>): Promise<OwnNames> {
     const path = join(dataDir, NAMES_FILE);
-    const kept = keptIn(await readIfThere(path));
+    const kept = keptIn(await readIfExists(path));
     const name = start.isNamed ? start.name : (kept.name ?? start.name);
     const names = new OwnNames(path, kept, { name, person: kept.person });
-    if (start.person !== undefined) await names.keep({ person: start.person });
+    if (start.person !== undefined) await names.save({ person: start.person });
     return names;
   }
 
-  get now(): Names {
+  get current(): Names {
     return this.#now;
   }
 
@@ -69,7 +69,7 @@ export class OwnNames {
   }
 
   /** Applies the change immediately, and resolves when it is on disk. */
-  async keep(change: NameChange): Promise<void> {
+  async save(change: NameChange): Promise<void> {
     this.#now = this.with(change);
     const { person } = this.#now;
     const name = change.name ?? this.#kept.name;

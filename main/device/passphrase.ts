@@ -1,6 +1,6 @@
 /** `ringleaf start` reads the device key's passphrase from `RINGLEAF_PASSPHRASE` or from a terminal prompt. */
 import { PASSPHRASE_CHARS_MAX } from '../../p2p/bounds.ts';
-import type { AskPassphrase } from './key-asking.ts';
+import type { AskPassphrase } from './key-secrets.ts';
 import { StartError } from '../engine/start-error.ts';
 
 const VARIABLE = 'RINGLEAF_PASSPHRASE';

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { Admission, MemberId, MemberRecord, OwnStatus, Signer, Team } from '../../p2p/index.ts';
 import { admitMember, decodeTeam, decodeTeamRecords, encodeRecords, encodeTeam, isActive } from '../../p2p/index.ts';
 
-export interface CharterFacts {
+export interface StoredCredentials {
   readonly team: Team;
   readonly admission: Admission;
   /** The founder starts as `up`. A joining member fetches its partitions first. */
@@ -14,15 +14,15 @@ export interface CharterFacts {
   readonly introduced: readonly MemberRecord[];
 }
 
-const charterForm = v.object({
+const credentialsSchema = v.object({
   team: v.string(),
   firstStatus: v.picklist(['joining', 'up']),
   admission: v.object({ by: v.string(), at: v.number(), signature: v.string() }),
   introduced: v.string(),
 });
 
-export function encodeCharter({ team, admission, firstStatus, introduced }: CharterFacts): Uint8Array {
-  const form: v.InferOutput<typeof charterForm> = {
+export function encodeCredentials({ team, admission, firstStatus, introduced }: StoredCredentials): Uint8Array {
+  const form: v.InferOutput<typeof credentialsSchema> = {
     team: toText(encodeTeam(team)),
     firstStatus: firstStatus === 'up' ? 'up' : 'joining',
     admission: { by: admission.by, at: admission.at, signature: toText(admission.signature) },
@@ -32,8 +32,8 @@ export function encodeCharter({ team, admission, firstStatus, introduced }: Char
 }
 
 /** @throws if the bytes are malformed. */
-export function decodeCharter(bytes: Uint8Array): CharterFacts {
-  const form = v.parse(charterForm, JSON.parse(Buffer.from(bytes).toString('utf8')));
+export function decodeCredentials(bytes: Uint8Array): StoredCredentials {
+  const form = v.parse(credentialsSchema, JSON.parse(Buffer.from(bytes).toString('utf8')));
   return {
     team: decodeTeam(toBytes(form.team)),
     firstStatus: form.firstStatus,
@@ -43,7 +43,7 @@ export function decodeCharter(bytes: Uint8Array): CharterFacts {
 }
 
 /** A member with an empty store must fetch its partitions again, if there are other active members. */
-export function asReturning(facts: CharterFacts, self: MemberId): CharterFacts {
+export function asReturning(facts: StoredCredentials, self: MemberId): StoredCredentials {
   const others = facts.introduced.some(({ member, status }) => member !== self && isActive(status));
   return { ...facts, firstStatus: others ? 'joining' : 'up' };
 }
@@ -60,7 +60,7 @@ export function admitJoiner(
 ): Uint8Array {
   const known = introduced.find(({ member, status }) => member === joiner && status !== 'removed');
   const admission = known?.admission ?? admitMember(team, signer, joiner, Date.now());
-  return encodeCharter({ team, admission, firstStatus: 'joining', introduced });
+  return encodeCredentials({ team, admission, firstStatus: 'joining', introduced });
 }
 
 function toText(bytes: Uint8Array): string {

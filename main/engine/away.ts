@@ -5,14 +5,14 @@
 import type { ServerResponse } from 'node:http';
 
 /** The most member ids that are listed in a header. */
-const TOLD_MAX = 100;
+const LISTED_MAX = 100;
 
 interface MissesSome {
   readonly away?: readonly string[] | undefined;
 }
 
 /** Collects the offline devices reported by several reads. */
-export class Away {
+export class OfflineDevices {
   readonly #members = new Set<string>();
 
   note({ away = [] }: MissesSome): void {
@@ -27,7 +27,7 @@ export class Away {
 
 /** Returns alternating header names and values. */
 export function staleHeaders({ away = [] }: MissesSome): readonly string[] {
-  return ['X-Maybe-Stale', 'true', ...(away.length > 0 ? ['X-Away', away.slice(0, TOLD_MAX).join(', ')] : [])];
+  return ['X-Maybe-Stale', 'true', ...(away.length > 0 ? ['X-Away', away.slice(0, LISTED_MAX).join(', ')] : [])];
 }
 
 export function markStale(response: ServerResponse, missed: MissesSome): void {

@@ -10,7 +10,7 @@ const FIRST_WAIT_MS = 20;
 const WAIT_MS_MAX = 1_000;
 
 /** Like `engine.execute`, but retries an `overloaded` outcome for about half a minute. */
-export async function executePatiently(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
+export async function executeWithRetry(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
   let waitMs = FIRST_WAIT_MS;
   for (let tries = 1; ; tries += 1) {
     const outcome = await engine.execute(command);
@@ -27,7 +27,7 @@ const SLICE_MS = 10;
  * Returns a function to await before each command in a long loop. Local reads resolve at once, so the loop would
  * otherwise starve the event loop.
  */
-export function givingWay(): () => Promise<void> | undefined {
+export function createYielder(): () => Promise<void> | undefined {
   let beganMs = performance.now();
   let turn: Promise<void> | undefined;
   return () => {
@@ -41,19 +41,19 @@ export function givingWay(): () => Promise<void> | undefined {
 }
 
 /** These waits give a busy or waking device time to respond. */
-const HEARING_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
+const OWNER_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
 
 /**
  * Like `executeWithRetry`, but fails if offline devices may hold writes that no reachable device has. @throws ApiError
  * `QUORUM_UNREACHABLE`.
  */
-export async function executeHearingAll(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
-  for (const waitMs of HEARING_WAITS_MS) {
-    const outcome = await executePatiently(engine, command);
+export async function executeRequiringAllOwners(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
+  for (const waitMs of OWNER_WAITS_MS) {
+    const outcome = await executeWithRetry(engine, command);
     if (awayIn(outcome).length === 0) return outcome;
     await sleep(waitMs);
   }
-  const last = await executePatiently(engine, command);
+  const last = await executeWithRetry(engine, command);
   const silent = awayIn(last);
   if (silent.length === 0) return last;
   throw new ApiError('QUORUM_UNREACHABLE', t.phrase('ownersWentOffline'), {

@@ -13,7 +13,7 @@ const MS_MAX = 150;
 /** The number of running imports. A process hosts only one member. */
 let underWay = 0;
 
-export class WaveSize {
+export class BatchSize {
   #keys = 2 * KEYS_MIN;
   #isOver = false;
 

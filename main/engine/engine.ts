@@ -2,10 +2,10 @@
  * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
  * implementations, and tests bind their own.
  */
-import type { DialOutcome, NetworkSeen } from '../contract/doctor-facts.ts';
+import type { DialOutcome, NetworkObservations } from '../contract/doctor-facts.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import type {
-  Asker,
+  JoinerNames,
   BucketName,
   BucketSettings,
   Command,
@@ -30,9 +30,9 @@ import type {
   WritesOfActor,
   WritesSnapshot,
 } from '../../p2p/index.ts';
-import type { KeyOpeners, KeyProtection } from '../../p2p/libp2p/device-key.ts';
-import type { Neighbour, NeighbourSearch, Offer } from '../../p2p/libp2p/neighbours.ts';
-import type { Asked, PairingDesk, PairingEnd, PairingRequest } from '../../p2p/libp2p/pairing.ts';
+import type { KeyOpeners, KeyProtection } from '../../p2p/libp2p/keys/device-key.ts';
+import type { Neighbour, PairingDiscovery, Offer } from '../../p2p/libp2p/discovery/pairing-discovery.ts';
+import type { PairingPrompt, PairingApprover, PairingEnd, PairingRequest } from '../../p2p/libp2p/joining/pairing.ts';
 
 export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
@@ -132,7 +132,7 @@ export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, 
  * The inviter's side of a join. `provesSecret` checks the joiner's proof of a secret, which is bound to the encrypted
  * connection.
  */
-export interface JoinDesk {
+export interface JoinHandler {
   redeem(
     inviteId: string,
     provesSecret: (secret: Uint8Array) => boolean,
@@ -145,12 +145,12 @@ export interface RunningHost {
   readonly transport: Transport;
   /** Multiaddrs with `/p2p/…`. */
   addresses(): readonly string[];
-  seen(): NetworkSeen;
+  seen(): NetworkObservations;
   /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
   reach(address: string): Promise<{ readonly outcome: DialOutcome; readonly member: MemberId | undefined }>;
   forget(address: string): void;
   /** Advertises this member for pairing. @returns a function that stops advertising. */
-  openDoor(offer: Offer, desk: PairingDesk): Promise<() => Promise<void>>;
+  acceptPairing(offer: Offer, approver: PairingApprover): Promise<() => Promise<void>>;
   stop(): Promise<void>;
 }
 
@@ -162,7 +162,7 @@ export interface HostInit {
   readonly mdns: boolean;
   readonly dht: boolean;
   readonly gate: Gate;
-  readonly join: JoinDesk;
+  readonly join: JoinHandler;
   readonly bootNonce: string;
   readonly log: Log;
 }
@@ -194,14 +194,14 @@ export type JoinAnswer =
     };
 
 /** The team's credentials: the team itself and this device's admission to it. */
-export interface Charter {
+export interface TeamCredentials {
   readonly team: Team;
   /** Stored in the meta row `team`, and passed to `openMembership` at the next start. */
   readonly bytes: Uint8Array;
 }
 
 export interface MembershipInit {
-  readonly charter: Charter;
+  readonly charter: TeamCredentials;
   readonly identity: Identity;
   readonly profile: Profile;
   /** The release number reported to peers. */
@@ -212,7 +212,7 @@ export interface MembershipInit {
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
 }
 
-export type { Asked, Asker, KeyOpeners, KeyProtection, Neighbour, Offer, PairingEnd };
+export type { PairingPrompt, JoinerNames, KeyOpeners, KeyProtection, Neighbour, Offer, PairingEnd };
 
 /** This device's key file. */
 export interface DeviceKey {
@@ -232,21 +232,21 @@ export interface Parts {
   openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
   /** Generates a key without storing it. */
   newIdentity(): Promise<Identity>;
-  foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): Charter;
+  foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): TeamCredentials;
   /** Returns `undefined` if the credentials admit a different key. @throws if the bytes are malformed. */
-  readCharter(bytes: Uint8Array, identity: Identity): Charter | undefined;
+  readCharter(bytes: Uint8Array, identity: Identity): TeamCredentials | undefined;
   /** Decodes the team without checking whom the credentials admit. */
   teamOf(charter: Uint8Array): Team;
   /** Returns the credentials with updated member records. */
-  introduce(charter: Charter, records: readonly MemberRecord[]): Charter;
+  introduce(charter: TeamCredentials, records: readonly MemberRecord[]): TeamCredentials;
   /** Returns the credentials for rejoining with an empty store. */
-  reenter(charter: Charter, identity: Identity): Charter;
+  reenter(charter: TeamCredentials, identity: Identity): TeamCredentials;
   /** Verifies the inviter's answer. @throws if it does not match the invite. */
-  acceptAdmission(invite: string, answer: Uint8Array, identity: Identity): Charter;
+  acceptAdmission(invite: string, answer: Uint8Array, identity: Identity): TeamCredentials;
   openMembership(init: MembershipInit): Promise<Membership>;
   startHost(init: HostInit): Promise<RunningHost>;
   /** Searches for nearby members that accept pairing, until stopped. */
-  searchNeighbours(log: Log): Pick<NeighbourSearch, 'all' | 'stop'>;
+  searchNeighbours(log: Log): Pick<PairingDiscovery, 'all' | 'stop'>;
   /** Requests pairing with a nearby member. Never rejects. */
   askToBeLetIn(
     request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log },

@@ -1,10 +1,10 @@
 /** Iterates over all keys of a bucket in order, and fails rather than skip any. */
 import type { IndexEntry, ListOutcome } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
-import { expect } from './answers.ts';
+import { expect } from './outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
-import { executeHearingAll, executePatiently } from './backoff.ts';
+import { executeRequiringAllOwners, executeWithRetry } from './backoff.ts';
 import { t } from '../shared/messages/errors.ts';
 
 /** Concurrent reads. Results are still yielded in order. */
@@ -18,7 +18,7 @@ export interface Walk<T> {
   /** Continues even if too few owners reply to guarantee a complete list. */
   readonly acceptsStale: boolean;
   /** Fails if offline devices may hold keys that no reachable device has. */
-  readonly mustHearAll: boolean;
+  readonly requiresAllOwners: boolean;
   /** Receives each page, so that the caller can collect its offline devices. */
   readonly onAway?: (page: ListOutcome) => void;
   /** Selects the keys to read. */
@@ -29,7 +29,7 @@ export interface Walk<T> {
 /** @throws ApiError when a partition or a key cannot be read. */
 export async function* everyKey<T>(
   engine: Engine,
-  { bucket, prefix = '', withDeleted, acceptsStale, mustHearAll, onAway, only = () => true, read }: Walk<T>,
+  { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true, read }: Walk<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
   let after: string | undefined;
   do {
@@ -42,9 +42,12 @@ export async function* everyKey<T>(
       isThorough: true,
       ...(after !== undefined && { after }),
     } as const;
-    const outcome = expect(await (mustHearAll ? executeHearingAll : executePatiently)(engine, page), 'listed');
+    const outcome = expect(
+      await (requiresAllOwners ? executeRequiringAllOwners : executeWithRetry)(engine, page),
+      'listed',
+    );
     const { entries, next, partial, isMaybeStale = false } = outcome;
-    if (!acceptsStale) mustBeWhole(partial, isMaybeStale, outcome.away);
+    if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
     onAway?.(outcome);
     yield* readKeys(
       entries.filter(only).map(({ key }) => key),
@@ -71,7 +74,11 @@ export async function* readKeys<T>(
  * @param isMaybeStale Too few owners of some partition replied.
  * @param silent The owners that did not reply.
  */
-export function mustBeWhole(partial: readonly number[], isMaybeStale = false, silent?: readonly string[]): void {
+export function requireCompleteListing(
+  partial: readonly number[],
+  isMaybeStale = false,
+  silent?: readonly string[],
+): void {
   const facts = { needed: Math.max(1, partial.length), acks: 0, durable: 0, ...(silent && { silent }) };
   if (partial.length > 0)
     throw new ApiError(

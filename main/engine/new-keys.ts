@@ -16,7 +16,7 @@ import type { KeyName } from '../contract/index.ts';
 const KEYS_MIN = 8;
 const GOOD_FOR_MS = 2_000;
 /** Batches to skip after a useless listing, where the keys already existed or were far apart. */
-const REST_WAVES = 16;
+const SKIPPED_BATCHES = 16;
 
 interface Page {
   readonly bucket: string;
@@ -51,19 +51,19 @@ export class NewKeys {
       names.some(({ bucket }) => bucket !== name.bucket)
     )
       return new Set();
-    const known = this.#told(names);
+    const known = this.#newInPage(names);
     if (2 * known.size >= names.length) return known;
     if (this.#restsFor > 0) {
       this.#restsFor -= 1;
       return known;
     }
-    this.#page = await this.#look(names);
-    const found = new Set([...known, ...this.#told(names.filter((one) => !known.has(one)))]);
-    if (2 * found.size < names.length) this.#restsFor = REST_WAVES;
+    this.#page = await this.#fetchPage(names);
+    const found = new Set([...known, ...this.#newInPage(names.filter((one) => !known.has(one)))]);
+    if (2 * found.size < names.length) this.#restsFor = SKIPPED_BATCHES;
     return found;
   }
 
-  #told(names: readonly KeyName[]): ReadonlySet<KeyName> {
+  #newInPage(names: readonly KeyName[]): ReadonlySet<KeyName> {
     const page = this.#page;
     if (page === undefined || performance.now() - page.lookedMs >= GOOD_FOR_MS) return new Set();
     const { bucket, after, to, there } = page;
@@ -74,7 +74,7 @@ export class NewKeys {
     return new Set(found);
   }
 
-  async #look(names: readonly KeyName[]): Promise<Page | undefined> {
+  async #fetchPage(names: readonly KeyName[]): Promise<Page | undefined> {
     const lookedMs = performance.now();
     const [first] = names.toSorted((a, b) => compareBytes(a.key, b.key));
     if (first === undefined) return undefined;

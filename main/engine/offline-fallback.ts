@@ -6,8 +6,8 @@ import { randomUUID } from 'node:crypto';
 import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome } from '../../p2p/index.ts';
 import type { KeyName, WriteOptions } from '../contract/index.ts';
 import { hasCode } from '../shared/reads.ts';
-import { expect } from './answers.ts';
-import { executePatiently } from './backoff.ts';
+import { expect } from './outcomes.ts';
+import { executeWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 
 /** Runs a write according to its `fallback` option. Both attempts share a write id, so they cannot become siblings. */
@@ -36,7 +36,7 @@ async function orWithoutQuorum<T>(withQuorum: () => Promise<T>, withoutQuorum: (
 const SKIP_QUORUM_MS = 5_000;
 
 /** Reads and writes the many keys of one bulk operation, such as an import or a restore. */
-export class Reach {
+export class BulkAccess {
   readonly #engine: Pick<Engine, 'execute'>;
   readonly #fallback: boolean;
   #skipQuorumUntilMs = Number.NEGATIVE_INFINITY;
@@ -74,7 +74,7 @@ export class Reach {
     withoutQuorum: Command,
     kind: Kind,
   ): Promise<Extract<Outcome, { readonly kind: Kind }>> {
-    const run = async (command: Command) => expect(await executePatiently(this.#engine, command), kind);
+    const run = async (command: Command) => expect(await executeWithRetry(this.#engine, command), kind);
     if (!this.#fallback) return run(withQuorum);
     if (performance.now() < this.#skipQuorumUntilMs) return run(withoutQuorum);
     return orWithoutQuorum(

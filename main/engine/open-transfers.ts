@@ -5,7 +5,7 @@ import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../contrac
 import { t } from '../shared/messages/errors.ts';
 
 /** A transfer without calls for this long is stopped, because its page has probably closed. */
-export const FORGOTTEN_AFTER_MS = 60_000;
+export const IDLE_TIMEOUT_MS = 60_000;
 /** The same limit as over HTTP: an import may hold a line of 136 MiB. */
 export const WINDOW_TRANSFERS_MAX = 4;
 const ID_BYTES = 16;
@@ -56,7 +56,7 @@ class OpenTransfers<T extends Transfer> {
     const timer = setTimeout(() => {
       if (this.#all.get(id)?.isBusy === true) timer.refresh();
       else void this.take(id).stop();
-    }, FORGOTTEN_AFTER_MS);
+    }, IDLE_TIMEOUT_MS);
     timer.unref();
     this.#all.set(id, { transfer, timer, isBusy: false });
     return { transferId: id };

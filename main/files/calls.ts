@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
-import { expect, readHistory, readKey, toReadResult, toWriteResult, whoIn } from '../engine/answers.ts';
+import { expect, readHistory, readKey, toReadResult, toWriteResult, whoIn } from '../engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { readBeginning, readText } from '../formats/charset.ts';
 import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../formats/manifest.ts';
@@ -54,7 +54,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
   folderFiles: {
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/files' },
-    handle: (host, { bucket }) => host.session.files.folders.look(bucket),
+    handle: (host, { bucket }) => host.session.files.folders.usage(bucket),
   },
   limitFiles: {
     params: v.strictObject({ bucket, bytesMax: v.nullable(integer(0, Number.MAX_SAFE_INTEGER)) }),
@@ -62,7 +62,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     async handle(host, { bucket, bytesMax }) {
       const { folders } = host.session.files;
       await folders.limit(bucket, bytesMax);
-      return folders.look(bucket);
+      return folders.usage(bucket);
     },
   },
   beginFile: {

@@ -14,10 +14,10 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import type { KeyName } from '../contract/index.ts';
 import { everyKey } from '../engine/every-key.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import { decodeManifest, isFileType } from '../formats/manifest.ts';
 import type { Owner, Parts } from './parts.ts';
@@ -144,7 +144,7 @@ export class Collector {
       readonly contentType: string;
     }): boolean => (value && decodeManifest(value, contentType)?.id) === id;
     const { siblings } = expect(
-      await executePatiently(engine, { kind: 'get', bucket, key, r: 'quorum', acceptsMiss: true }),
+      await executeWithRetry(engine, { kind: 'get', bucket, key, r: 'quorum', acceptsMiss: true }),
       'read',
     );
     const isThere = siblings.some(has) || (await this.#isInHistory({ bucket, key }, has, absent));
@@ -157,7 +157,7 @@ export class Collector {
     has: (version: { readonly value: Uint8Array | undefined; readonly contentType: string }) => boolean,
     absent: Set<string>,
   ): Promise<boolean> {
-    const outcome = await executePatiently(this.#init.engine, { kind: 'history', ...name, withOlder: true });
+    const outcome = await executeWithRetry(this.#init.engine, { kind: 'history', ...name, withOlder: true });
     // The reachable owners have no trace of the key, not even a tombstone.
     const isForgotten = outcome.kind === 'unreachable' && (outcome.silent?.length ?? 0) > 0;
     const {
@@ -176,11 +176,11 @@ export class Collector {
   async #underAnyKey(ids: ReadonlySet<string>): Promise<ReadonlyMap<string, KeyName>> {
     const { engine } = this.#init;
     const found = new Map<string, KeyName>();
-    const { buckets } = expect(await executePatiently(engine, { kind: 'buckets' }), 'buckets');
+    const { buckets } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
     for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
         const { siblings } = expect(
-          await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }),
+          await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false }),
           'read',
         );
         return siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)?.id) ?? []);
@@ -191,7 +191,7 @@ export class Collector {
         bucket,
         withDeleted: false,
         acceptsStale: false,
-        mustHearAll: false,
+        requiresAllOwners: false,
         only,
         read,
       })) {

@@ -10,12 +10,12 @@ import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
 import { cutInParts } from './cut.ts';
 import { newId, startOfIds } from './file-ids.ts';
-import { FolderRoom } from './folder-room.ts';
+import { FolderQuota } from './folder-quota.ts';
 import { encodeManifest, FILE_BYTES_MAX, PART_BYTES, storedTypeOf, type Manifest } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
 import { type KnownPart, type NewPart, Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
-import type { ScarceFiles } from './scarce-files.ts';
+import type { UnreplicatedFiles } from './unreplicated-files.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface Incoming extends KeyName {
@@ -44,7 +44,7 @@ interface OfUpload {
 }
 
 /** An encoded manifest, to be written under the file's key. */
-export interface FileRecord {
+export interface EncodedManifest {
   readonly value: Buffer;
   readonly contentType: string;
 }
@@ -63,13 +63,13 @@ export interface FilesInit {
   /** The local cache of opened files, and this member's id. */
   readonly kept?: { readonly opened: OpenedParts; readonly self: string };
   /** Tracks files whose parts may exist only on this device. */
-  readonly scarce?: Pick<ScarceFiles, 'note' | 'inherited'>;
+  readonly scarce?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
 }
 
 export class Files {
   readonly parts: Parts;
   readonly scarce: FilesInit['scarce'];
-  readonly folders: FolderRoom;
+  readonly folders: FolderQuota;
   readonly #copies: PartCopies;
   readonly #roomBytes: () => Promise<number>;
   readonly #opened: OpenedParts | undefined;
@@ -77,7 +77,7 @@ export class Files {
   constructor({ engine, roomBytes, kept, scarce }: FilesInit) {
     this.scarce = scarce;
     this.parts = new Parts(engine, kept);
-    this.folders = new FolderRoom(engine, this.parts);
+    this.folders = new FolderQuota(engine, this.parts);
     this.#copies = new PartCopies(this.parts);
     this.#roomBytes = roomBytes;
     this.#opened = kept?.opened;
@@ -130,7 +130,7 @@ export class Files {
       contentType,
       hashes,
     }: OfUpload & { readonly size: number; readonly contentType: string; readonly hashes: readonly Buffer[] },
-  ): Promise<FileRecord> {
+  ): Promise<EncodedManifest> {
     checkFileSize(size);
     if (hashes.length !== Math.ceil(size / PART_BYTES))
       throw new ApiError('BAD_REQUEST', `hashes: a file of ${size} bytes has ${Math.ceil(size / PART_BYTES)} parts`);
@@ -144,7 +144,7 @@ export class Files {
   }
 
   /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`. */
-  async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<FileRecord> {
+  async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<EncodedManifest> {
     const { uploadId, from = 0, size: told } = incoming;
     const bytesMax = await this.folders.mustFit(incoming, told ?? 0);
     const { id, parts: known } =
@@ -203,7 +203,7 @@ export class Files {
     const owner = await this.parts.claimOf(manifest.id, name);
     if (owner === undefined || owner.state === 'unused') {
       await this.parts.claim(manifest.id, name, 'coming');
-      await this.parts.notGoing(manifest.id);
+      await this.parts.awaitPendingDeletion(manifest.id);
       await this.parts.mustBeThere(manifest).catch((error: unknown) => {
         void quiet(this.parts.claim(manifest.id, name, 'unused'));
         throw error;
@@ -298,7 +298,7 @@ export function checkFileSize(size: number): void {
   if (size > FILE_BYTES_MAX) throw tooLarge();
 }
 
-function recordOf(manifest: Manifest): FileRecord {
+function recordOf(manifest: Manifest): EncodedManifest {
   return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
 }
 

@@ -11,14 +11,14 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../p2p/index.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, Phrase } from '../contract/index.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
-import { Turns } from './turns.ts';
+import { Semaphore } from './semaphore.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export type PartsEngine = Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf'>;
@@ -89,8 +89,8 @@ const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
 export class Parts {
   readonly #engine: PartsEngine;
   readonly #kept: { readonly opened: OpenedParts; readonly self: string } | undefined;
-  readonly #writes = new Turns(WRITES_AT_ONCE);
-  readonly #reads = new Turns(READS_AT_ONCE);
+  readonly #writes = new Semaphore(WRITES_AT_ONCE);
+  readonly #reads = new Semaphore(READS_AT_ONCE);
 
   /** @param kept The local cache of opened files, and this member's id. */
   constructor(engine: PartsEngine, kept?: { readonly opened: OpenedParts; readonly self: string }) {
@@ -175,7 +175,7 @@ export class Parts {
     { index, hash }: Pick<KnownPart, 'index' | 'hash'>,
   ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
     const placement = { kind: 'placement', bucket: PARTS_BUCKET, key: partKey(id, index, hash) } as const;
-    const { primaries, holders, dots } = expect(await executePatiently(this.#engine, placement), 'placed');
+    const { primaries, holders, dots } = expect(await executeWithRetry(this.#engine, placement), 'placed');
     const current = holders.filter((holder) => holder.dots.some((dot) => dots.includes(dot)));
     return {
       needed: Math.floor(primaries.length / 2) + 1,
@@ -210,13 +210,13 @@ export class Parts {
     await this.#setUp();
     const part = { key, value, contentType };
     const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
-    const outcome = await executePatiently(this.#engine, command);
+    const outcome = await executeWithRetry(this.#engine, command);
     const isThere = (found: Outcome): boolean =>
       found.kind === 'read' &&
       found.siblings.some((one) => one.value !== undefined && Buffer.compare(one.value, value) === 0);
     if (alone === undefined || outcome.kind !== 'unreachable') {
       if (!isThere(expect(outcome, 'read'))) await this.#put(part, WAITS_MS);
-    } else if (!isThere(await executePatiently(this.#engine, { ...command, r: 'one' }))) {
+    } else if (!isThere(await executeWithRetry(this.#engine, { ...command, r: 'one' }))) {
       await alone();
       await this.#put({ ...part, w: 'any' }, []);
     }
@@ -233,8 +233,8 @@ export class Parts {
 
   async #readNote(key: string): Promise<Outcome> {
     const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
-    const outcome = await executePatiently(this.#engine, command);
-    return outcome.kind === 'unreachable' ? executePatiently(this.#engine, { ...command, r: 'one' }) : outcome;
+    const outcome = await executeWithRetry(this.#engine, command);
+    return outcome.kind === 'unreachable' ? executeWithRetry(this.#engine, { ...command, r: 'one' }) : outcome;
   }
 
   /** Finds the id of the file that an upload has claimed for a key. @param start The id's prefix. */
@@ -270,7 +270,7 @@ export class Parts {
 
   /** Finds the id of a key's current file. @param starts Id prefixes, in order of preference. */
   async idUnder({ bucket, key }: KeyName, starts: readonly string[]): Promise<string | undefined> {
-    const outcome = await executePatiently(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
+    const outcome = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
     if (outcome.kind !== 'read') return undefined;
     const ids = outcome.siblings.flatMap(
       ({ value, contentType }) => (value && decodeManifest(value, contentType)?.id) ?? [],
@@ -326,7 +326,7 @@ export class Parts {
   /**
    * Call this after claiming a file. It waits until any deletion that missed the claim has removed a part or given up.
    */
-  async notGoing(id: string): Promise<void> {
+  async awaitPendingDeletion(id: string): Promise<void> {
     const untilMs = performance.now() + GOING_MS;
     while ((await this.noted(goingKey(id))) !== undefined && performance.now() < untilMs)
       await sleep(GOING_AGAIN_MS, undefined, { ref: false });
@@ -340,13 +340,13 @@ export class Parts {
     const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
     if (resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions) return;
     expect(
-      await executePatiently(this.#engine, { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS }),
+      await executeWithRetry(this.#engine, { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS }),
       'settings',
     );
   }
 
   async #ownersUnder(key: string): Promise<readonly Owner[]> {
-    return ownersIn(expect(await executePatiently(this.#engine, { kind: 'get', bucket: PARTS_BUCKET, key }), 'read'));
+    return ownersIn(expect(await executeWithRetry(this.#engine, { kind: 'get', bucket: PARTS_BUCKET, key }), 'read'));
   }
 
   /** Tries a strict quorum first, because fallbacks would only have to hand the part off again. */
@@ -361,7 +361,7 @@ export class Parts {
   ): Promise<void> {
     const command = { kind: 'put', bucket: PARTS_BUCKET, ...what } as const;
     const written = await this.#writes.take(() =>
-      executePatiently(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
+      executeWithRetry(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
     );
     expect(
       written.kind === 'unreachable'
@@ -372,8 +372,8 @@ export class Parts {
   }
 
   /** Each attempt takes its own slot, so that waiting for offline devices does not block other parts. */
-  async #again(turns: Turns, command: Command, waitsMs: readonly number[]): Promise<Outcome> {
-    const attempt = (): Promise<Outcome> => turns.take(() => executePatiently(this.#engine, command));
+  async #again(turns: Semaphore, command: Command, waitsMs: readonly number[]): Promise<Outcome> {
+    const attempt = (): Promise<Outcome> => turns.take(() => executeWithRetry(this.#engine, command));
     let outcome = await attempt();
     for (const waitMs of waitsMs) {
       if (outcome.kind !== 'unreachable') return outcome;
@@ -400,7 +400,7 @@ export class Parts {
         next,
         partial,
         isMaybeStale = false,
-      } = expect(await executePatiently(this.#engine, page), 'listed');
+      } = expect(await executeWithRetry(this.#engine, page), 'listed');
       yield { entries, isWhole: partial.length === 0 && !isMaybeStale };
       after = next;
     } while (after !== undefined);

@@ -13,7 +13,7 @@ import type { KeyName } from '../contract/index.ts';
 import { newId, startOfIds } from './file-ids.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
 import type { Parts } from './parts.ts';
-import type { ScarceFiles } from './scarce-files.ts';
+import type { UnreplicatedFiles } from './unreplicated-files.ts';
 
 const FAMILIES = ['part', 'file'];
 
@@ -22,10 +22,10 @@ interface Value {
   readonly contentType: string;
 }
 
-export class ReturningFiles {
+export class ImportedFiles {
   readonly #parts: Parts;
   readonly #dryRun: boolean;
-  readonly #alone: Pick<ScarceFiles, 'note'> | undefined;
+  readonly #alone: Pick<UnreplicatedFiles, 'note'> | undefined;
   /** The chosen ids, by the id in the backup. */
   readonly #ids = new Map<string, Promise<string>>();
 
@@ -33,7 +33,7 @@ export class ReturningFiles {
    * @param dryRun Chooses ids without storing anything.
    * @param alone Enables the offline fallback, and records the files written with it.
    */
-  constructor(parts: Parts, dryRun: boolean, alone?: Pick<ScarceFiles, 'note'>) {
+  constructor(parts: Parts, dryRun: boolean, alone?: Pick<UnreplicatedFiles, 'note'>) {
     this.#parts = parts;
     this.#dryRun = dryRun;
     this.#alone = alone;

@@ -62,7 +62,7 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   const essence = essenceOf(contentType);
   if (!MAYBE_TEXT.test(essence)) return undefined;
   const declared = charsetOf(contentType);
-  const isWide = looksWide(bytes);
+  const isWide = detectUtf16(bytes);
   if (isWide === undefined && bytes.subarray(0, LOOKED_AT_BYTES).some(isControl)) return undefined;
   const plain = isWide === undefined ? decoded(bytes, 'utf-8', false) : undefined;
   if (plain !== undefined) return plain;
@@ -94,7 +94,7 @@ export function markedCharset(bytes: Uint8Array): string | undefined {
 }
 
 /** Detects mostly Latin UTF-16 without a byte order mark, which would otherwise pass as UTF-8 with zero bytes. */
-export function looksWide(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+export function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const zeros = [0, 0];
   const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
   if (looked < 2 || bytes.length % 2 === 1) return undefined;

@@ -9,7 +9,7 @@ export function span(ms: number): string {
   return duration(ms).text;
 }
 
-export function answerWords(outcome: DialOutcome, platform: string = process.platform): string {
+export function dialAnswerText(outcome: DialOutcome, platform: string = process.platform): string {
   return dialAnswer(outcome, platform).text;
 }
 

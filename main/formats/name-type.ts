@@ -1,6 +1,6 @@
 /** Infers a content type from the extension of a key or file name. */
 import { isUtf8 } from 'node:buffer';
-import { looksWide } from './charset.ts';
+import { detectUtf16 } from './charset.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   avif: 'image/avif',
@@ -50,7 +50,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export function typeOfName(name: string, value: Uint8Array | undefined): string | undefined {
   const ending = /\.([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase() ?? '';
   const type = Object.hasOwn(TYPES, ending) ? TYPES[ending] : undefined;
-  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && looksWide(value) === undefined
+  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && detectUtf16(value) === undefined
     ? `${type}; charset=utf-8`
     : type;
 }

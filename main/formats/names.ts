@@ -36,7 +36,7 @@ export function toPrefix(text: string): string {
 }
 
 /** Trims a display name and normalizes it to NFC. */
-export function spelled(text: string): string {
+export function normalizeName(text: string): string {
   return text.trim().normalize('NFC');
 }
 

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, COPIES_MAX, MEMBER_NAME_BYTES_MAX, TOKEN_CHARS_MAX } from '../../p2p/bounds.ts';
 import { DEFAULT_CONFIG, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, isPersonName } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { isTitle, PERSON_ERROR, spelled, titleError, toBucket, toKey, toPrefix } from './names.ts';
-import { faultWords } from './validation-messages.ts';
+import { isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
+import { describeIssue } from './validation-messages.ts';
 import { decodeValue, toContentType } from './values.ts';
 
 export const KEYS_LIMIT_MAX = 1_000;
@@ -27,7 +27,7 @@ export function checkParams<S extends v.GenericSchema>(
   const where = v.getDotPath(issue) ?? name;
   throw new ApiError(
     'BAD_REQUEST',
-    issue.received === 'undefined' ? `${where} is missing` : `${where}: ${faultWords(issue, schema)}`,
+    issue.received === 'undefined' ? `${where} is missing` : `${where}: ${describeIssue(issue, schema)}`,
   );
 }
 
@@ -55,7 +55,7 @@ export const parsed = <T>(parse: (text: string) => T) => v.pipe(v.string(), v.tr
 /** The display name of a team, a device or a phone. */
 export const title = (bytesMax = MEMBER_NAME_BYTES_MAX) =>
   v.pipe(
-    parsed(spelled),
+    parsed(normalizeName),
     v.check((name) => isTitle(name, bytesMax), titleError(bytesMax)),
   );
 
@@ -73,7 +73,7 @@ export const context = v.pipe(text(TOKEN_CHARS_MAX), v.regex(/^[A-Za-z0-9_-]+$/,
 export const writeId = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,64}$/, '1 to 64 letters, digits, - or _'));
 export const timeoutMs = integer(1, DEFAULT_CONFIG.requestTimeoutMaxMs);
 /** The device's user; `null` clears the name. */
-export const person = v.nullable(v.pipe(parsed(spelled), v.check(isPersonName, PERSON_ERROR)));
+export const person = v.nullable(v.pipe(parsed(normalizeName), v.check(isPersonName, PERSON_ERROR)));
 
 const copies = integer(1, COPIES_MAX);
 export const quorum = v.union([copies, v.picklist(['one', 'quorum', 'all'])], 'a number, one, quorum or all');

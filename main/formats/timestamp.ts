@@ -6,7 +6,7 @@ const MAIL = /^\d{1,2} [a-z]{3,9} \d{4}\b/i;
 const ISO = /^(\d{4}-\d\d(?:-\d\d)?)(?:[T ](\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(?:(Z)|([+\- ])(\d\d)(?::?(\d\d))?)?)?$/i;
 
 /** Returns Unix time in ms, or `NaN` for invalid input. Without a zone, the time is local, even for a plain date. */
-export function toMoment(text: string): number {
+export function parseTimestamp(text: string): number {
   // Other input that starts with a digit must be ISO 8601, because `Date.parse` guesses at "5" and "03/04/2026".
   if (!/^\d/.test(text) || MAIL.test(text)) return Date.parse(text);
   const [, date, time = '00:00', utc, sign, hours, minutes = '00'] = ISO.exec(text) ?? [];

@@ -1,7 +1,7 @@
 /** Transcodes uploaded text to UTF-8 without a byte order mark. */
 import { isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
-import { charsetOf, looksWide, markedCharset } from './charset.ts';
+import { charsetOf, detectUtf16, markedCharset } from './charset.ts';
 import { t } from '../shared/messages/errors.ts';
 
 const HEAD_BYTES = 4;
@@ -33,7 +33,7 @@ type Recoder = (piece: Buffer | undefined) => Buffer;
 
 function recoderOf(head: Buffer, contentType: string): Recoder {
   const start = head.subarray(0, HEAD_BYTES);
-  const charset = markedCharset(start) ?? looksWide(start);
+  const charset = markedCharset(start) ?? detectUtf16(start);
   const declared = charsetOf(contentType) ?? 'utf-8';
   if (charset === undefined && declared !== 'utf-8') return unlessUtf8(declared);
   return charset === undefined || charset === 'utf-8' ? passOn() : recoder(charset);

@@ -7,7 +7,7 @@ const OWN = 'Invalid ';
 type Issue = Pick<v.BaseIssue<unknown>, 'type' | 'message' | 'expected'> & { readonly requirement?: unknown };
 
 /** @param schema The schema of all parameters, used to list the valid field names. */
-export function faultWords(issue: Issue, schema: v.GenericSchema): string {
+export function describeIssue(issue: Issue, schema: v.GenericSchema): string {
   const { type, message, expected, requirement } = issue;
   if (!message.startsWith(OWN)) return message;
   const bound = typeof requirement === 'number' ? requirement.toLocaleString('en') : '';

@@ -1,6 +1,6 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
-import { readHistory } from '../engine/answers.ts';
+import { readHistory } from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import {
   bucket,
@@ -16,7 +16,7 @@ import {
   quorum,
   timeoutMs,
 } from '../formats/schemas.ts';
-import { toMoment } from '../formats/timestamp.ts';
+import { parseTimestamp } from '../formats/timestamp.ts';
 import { restoreBucket, restorePart, undoRestore } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
@@ -26,7 +26,7 @@ import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
 const RESTORED_MAX = 200;
 
 const pastTime = v.pipe(
-  parsed(toMoment),
+  parsed(parseTimestamp),
   v.check((ms) => Number.isFinite(ms) && ms <= Date.now(), 'a time in the past, as 2026-03-02T16:40'),
 );
 const restoredKey = v.strictObject({

@@ -5,9 +5,9 @@
 import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { Away } from '../engine/away.ts';
+import { OfflineDevices } from '../engine/away.ts';
 import type { KeyName, RestoredKey } from '../contract/index.ts';
-import { Reach } from '../engine/offline-fallback.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
 
 export type KeyRestored =
   | { readonly is: 'unchanged' }
@@ -22,14 +22,14 @@ const NOTHING = { value: undefined, contentType: '' } as const;
 
 export class KeyRestorer {
   readonly #engine: Engine;
-  readonly #reach: Reach;
+  readonly #reach: BulkAccess;
   readonly #isHereEnough: boolean;
   /** Offline devices that may hold the only copy of a newer write. */
-  readonly away = new Away();
+  readonly away = new OfflineDevices();
 
   /** @param isHereEnough Use the offline fallback when no quorum answers. */
   constructor(engine: Engine, isHereEnough: boolean) {
-    [this.#engine, this.#reach, this.#isHereEnough] = [engine, new Reach(engine, isHereEnough), isHereEnough];
+    [this.#engine, this.#reach, this.#isHereEnough] = [engine, new BulkAccess(engine, isHereEnough), isHereEnough];
   }
 
   /**

@@ -1,14 +1,14 @@
 /** Restores a bucket, or some of its keys, to a given time. `restore-key.ts` handles each key. */
 import type { IndexEntry } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect, toIso } from '../engine/answers.ts';
+import { expect, toIso } from '../engine/outcomes.ts';
 import { errorBody } from '../contract/api-error.ts';
 import type { RestoredKey, RestorePart, RestoreReport, UndoneApart } from '../contract/index.ts';
 import { everyKey } from '../engine/every-key.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 import { KeyRestorer, type KeyRestored } from './restore-key.ts';
 
-export interface Restoring {
+export interface RestoreOptions {
   readonly bucket: string;
   readonly prefix: string;
   /** Wall-clock time in milliseconds. */
@@ -23,7 +23,10 @@ const LISTED = 200;
 const AT_ONCE = 16;
 
 /** @throws ApiError if a key cannot be read or written. Repeating the call resumes the restore. */
-export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun }: Restoring): Promise<RestoreReport> {
+export async function restoreBucket(
+  engine: Engine,
+  { bucket, prefix, at, dryRun }: RestoreOptions,
+): Promise<RestoreReport> {
   const counts = { restored: 0, unchanged: 0 };
   const unknown: string[] = [];
   const beganAt = Date.now();
@@ -47,7 +50,7 @@ export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun
     prefix,
     withDeleted: true,
     acceptsStale: false,
-    mustHearAll: false,
+    requiresAllOwners: false,
     onAway: (page) => restorer.away.note(page),
     only: isLater,
     read,
@@ -71,7 +74,7 @@ export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun
   };
 }
 
-export interface RestoringPart extends Omit<Restoring, 'prefix'> {
+export interface RestorePartOptions extends Omit<RestoreOptions, 'prefix'> {
   readonly after?: string;
   /** Restore only these keys. */
   readonly only?: readonly string[];
@@ -80,7 +83,7 @@ export interface RestoringPart extends Omit<Restoring, 'prefix'> {
 /** Restores the next page of keys, so that the window can show progress and stop. Uses the offline fallback. */
 export async function restorePart(
   engine: Engine,
-  { bucket, at, dryRun, after, only }: RestoringPart,
+  { bucket, at, dryRun, after, only }: RestorePartOptions,
 ): Promise<RestorePart> {
   const restorer = new KeyRestorer(engine, true);
   const restoreAll = async (keys: readonly string[]): Promise<RestorePart> => {
@@ -103,7 +106,7 @@ export async function restorePart(
     isThorough: true,
     ...(after !== undefined && { after }),
   } as const;
-  const listed = expect(await executePatiently(engine, page), 'listed');
+  const listed = expect(await executeWithRetry(engine, page), 'listed');
   const { entries, next } = listed;
   restorer.away.note(listed);
   const later = entries.filter(({ writtenAt }) => writtenAt > at).map(({ key }) => key);

@@ -2,19 +2,19 @@
 import { ApiError } from '../contract/api-error.ts';
 import type { Params } from '../contract/index.ts';
 import type { NewTeam } from '../team/calls.ts';
-import type { Charter, Identity, Log, Parts } from '../engine/engine.ts';
-import { mustListen } from '../device/listen-ports.ts';
-import { mustBeFormer } from '../device/new-identity.ts';
+import type { TeamCredentials, Identity, Log, Parts } from '../engine/engine.ts';
+import { assertCanListen } from '../device/listen-ports.ts';
+import { assertFormerTeam } from '../device/new-identity.ts';
 import type { StartOptions } from '../device/options.ts';
-import type { Seat } from './local-state.ts';
-import type { TeamStay } from './team-lifecycle.ts';
+import type { LocalState } from './local-state.ts';
+import type { TeamLifecycle } from './team-lifecycle.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface EnteringInit {
   readonly parts: Parts;
   readonly options: Pick<StartOptions, 'listen' | 'mdns'>;
-  readonly seat: Seat;
-  readonly stay: TeamStay;
+  readonly seat: LocalState;
+  readonly stay: TeamLifecycle;
   readonly log: Log;
   /** Stores the name of the device's user; `null` clears it. */
   readonly namePerson: (person: string | null) => Promise<void>;
@@ -31,19 +31,19 @@ export class Entering {
     this.#init = init;
   }
 
-  create({ person, ...choices }: NewTeam): Promise<Charter> {
+  create({ person, ...choices }: NewTeam): Promise<TeamCredentials> {
     const { parts } = this.#init;
     return this.#enter(person, (identity) => {
-      mustBeFormer(this.#former, undefined);
+      assertFormerTeam(this.#former, undefined);
       return parts.foundTeam({ identity, ...choices });
     });
   }
 
-  join({ invite, person }: Params<'join'>): Promise<Charter> {
+  join({ invite, person }: Params<'join'>): Promise<TeamCredentials> {
     return this.#enter(person, (identity) => {
       // Check this before the invite is consumed. A malformed invite is rejected later.
       const reading = this.#init.parts.readInvite(invite);
-      mustBeFormer(this.#former, reading.ok ? reading.teamId : this.#former?.id);
+      assertFormerTeam(this.#former, reading.ok ? reading.teamId : this.#former?.id);
       return this.#askInviter(identity, invite);
     });
   }
@@ -51,8 +51,8 @@ export class Entering {
   /** @param person The user's name. It is stored only if entering succeeds. */
   async #enter(
     person: string | null | undefined,
-    makeCharter: (identity: Identity) => Promise<Charter> | Charter,
-  ): Promise<Charter> {
+    makeCharter: (identity: Identity) => Promise<TeamCredentials> | TeamCredentials,
+  ): Promise<TeamCredentials> {
     const { parts, options, seat, stay, log, namePerson } = this.#init;
     const wasRemoved = stay.membership()?.status === 'removed';
     const isIn = stay.session !== undefined && !wasRemoved;
@@ -60,7 +60,7 @@ export class Entering {
     this.#isUnderWay = true;
     try {
       // Check the ports before the invite is consumed: joining is useless if peers cannot connect.
-      await mustListen(options.listen);
+      await assertCanListen(options.listen);
       const identity = wasRemoved ? await parts.newIdentity() : seat.identity;
       const charter = await makeCharter(identity);
       // Verify before storing: with unreadable credentials the device could not start again.
@@ -69,14 +69,14 @@ export class Entering {
       // Replace the identity only after admission, so that a refusal loses nothing.
       if (wasRemoved) {
         await stay.end();
-        await seat.becomeAnother(identity);
+        await seat.replaceIdentity(identity);
       }
       await seat.take(charter);
       // The device has already entered the team, so a failure to store the name is only logged.
       if (person !== undefined)
         await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
       await stay.start(charter);
-      stay.tell();
+      stay.notify();
       await stay.session?.online;
       return charter;
     } finally {
@@ -88,12 +88,12 @@ export class Entering {
    * The team whose records are in the store. It is irrelevant for a removed member, whose store is archived on
    * rejoining.
    */
-  get #former(): Seat['former'] {
+  get #former(): LocalState['former'] {
     return this.#init.stay.session === undefined ? this.#init.seat.former : undefined;
   }
 
   /** @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */
-  async #askInviter(identity: Identity, invite: string): Promise<Charter> {
+  async #askInviter(identity: Identity, invite: string): Promise<TeamCredentials> {
     const { parts, options, log } = this.#init;
     const joined = await parts.joinTeam({
       identity,

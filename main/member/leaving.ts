@@ -1,13 +1,13 @@
 /** Leaves a team: once the handoff is complete, ends the session and archives the store. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import type { LeaveResult } from '../contract/index.ts';
 import type { Engine, Log } from '../engine/engine.ts';
-import type { Seat } from './local-state.ts';
+import type { LocalState } from './local-state.ts';
 import type { TeamSession } from './team-session.ts';
 
 export interface LeavingInit {
-  readonly seat: Pick<Seat, 'identity' | 'vacate'>;
+  readonly seat: Pick<LocalState, 'identity' | 'archiveAfterLeaving'>;
   readonly log: Log;
   /** Called when the session has ended, before the store is archived. */
   readonly onEnded: () => void;
@@ -85,7 +85,7 @@ export class Leaving {
       .some(({ record: { member, status } }) => member !== self && (status === 'up' || status === 'joining'));
     await session.stop();
     onEnded();
-    const setAside = await seat.vacate(wasLast || this.#isForced);
+    const setAside = await seat.archiveAfterLeaving(wasLast || this.#isForced);
     this.#isForced = false;
     log('info', 'This device has left its team.', { team: charter.team.name, setAside });
     return setAside;

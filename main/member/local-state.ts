@@ -12,13 +12,13 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberRecord, Store, Team, WritesOfActor } from '../../p2p/index.ts';
-import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
-import { readIfThere, removeFile, setAside, STORE_DIR } from '../device/data-dir.ts';
-import type { Charter, DeviceKey, Identity, Log, Parts } from '../engine/engine.ts';
-import { CHARTER_FILE, CHARTER_ROW, formerTeam } from '../device/new-identity.ts';
-import { SetAsideStores } from '../backup/archive.ts';
+import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
+import { readIfExists, removeFile, archivePath, STORE_DIR } from '../device/data-dir.ts';
+import type { TeamCredentials, DeviceKey, Identity, Log, Parts } from '../engine/engine.ts';
+import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../device/new-identity.ts';
+import { ArchivedStores } from '../backup/archive.ts';
 
-export interface SeatInit {
+export interface LocalStateInit {
   readonly dataDir: string;
   readonly parts: Parts;
   readonly log: Log;
@@ -33,12 +33,12 @@ const RETRY_MS = 1_000;
 const HOW_TO_READ =
   'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
 
-export class Seat {
+export class LocalState {
   /** Archived stores whose records the team may lack. */
-  readonly setAside: SetAsideStores;
-  readonly #init: SeatInit;
+  readonly setAside: ArchivedStores;
+  readonly #init: LocalStateInit;
   #store: Store;
-  #charter: Charter | undefined;
+  #charter: TeamCredentials | undefined;
   #former: Team | undefined;
   #warnings: readonly string[] = [];
   /** The team that was left last, and the warning to show until this device rejoins it. */
@@ -50,16 +50,16 @@ export class Seat {
   /** Serializes writes to the credentials file. */
   #writing: Promise<unknown> = Promise.resolve();
 
-  private constructor(init: SeatInit) {
+  private constructor(init: LocalStateInit) {
     this.#init = init;
     this.#store = init.store;
-    this.setAside = new SetAsideStores(init.dataDir);
+    this.setAside = new ArchivedStores(init.dataDir);
   }
 
-  static async open(init: SeatInit): Promise<Seat> {
-    const seat = new Seat(init);
+  static async open(init: LocalStateInit): Promise<LocalState> {
+    const seat = new LocalState(init);
     await seat.#find();
-    await seat.setAside.look();
+    await seat.setAside.refresh();
     seat.#isOpen = true;
     return seat;
   }
@@ -77,7 +77,7 @@ export class Seat {
   }
 
   /** `undefined` without a team. */
-  get charter(): Charter | undefined {
+  get charter(): TeamCredentials | undefined {
     return this.#charter;
   }
 
@@ -95,8 +95,8 @@ export class Seat {
   }
 
   /** Stores the credentials of a team. @throws if the store rejects the write; the membership is then unchanged. */
-  async take(charter: Charter): Promise<void> {
-    await this.#store.commit([{ kind: 'meta', name: CHARTER_ROW, bytes: charter.bytes }]);
+  async take(charter: TeamCredentials): Promise<void> {
+    await this.#store.commit([{ kind: 'meta', name: CREDENTIALS_ROW, bytes: charter.bytes }]);
     this.#charter = charter;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
     await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
@@ -117,7 +117,7 @@ export class Seat {
    * @param isOnlyHere True if the store may hold the only copy of some records.
    * @returns the path of the archived store.
    */
-  async vacate(isOnlyHere: boolean): Promise<string> {
+  async archiveAfterLeaving(isOnlyHere: boolean): Promise<string> {
     const { team } = this.#charter ?? {};
     this.#charter = undefined;
     // Remove the file first. With the file and an empty store, the device would rejoin the team.
@@ -132,7 +132,7 @@ export class Seat {
   }
 
   /** Archives the store and key of a removed member, after a team has admitted the new `identity`. */
-  async becomeAnother(identity: Identity): Promise<void> {
+  async replaceIdentity(identity: Identity): Promise<void> {
     const { team } = this.#charter ?? {};
     const aside = await this.#offerStore('removed', team?.name ?? null);
     const keyAside = await this.#init.key.replace(identity, 'removed');
@@ -146,7 +146,7 @@ export class Seat {
    * Restarts in the same team with an empty store, because the old one holds values whose tombstones were collected.
    * @param writes Writes that may exist only in the old store.
    */
-  async beginAnew(writes: readonly WritesOfActor[]): Promise<void> {
+  async replaceStaleStore(writes: readonly WritesOfActor[]): Promise<void> {
     const { team } = this.#charter ?? {};
     this.#charter = undefined;
     const aside = await this.#offerStore('behind', team?.name ?? null, writes);
@@ -174,7 +174,7 @@ export class Seat {
     const { parts, log } = this.#init;
     const left = await formerTeam(this.#store);
     this.#former = left && parts.teamOf(left);
-    const row = (await this.#store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
+    const row = (await this.#store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
     if (row !== undefined) {
       this.#charter = parts.readCharter(row.bytes, this.identity);
       if (this.#charter !== undefined) return;
@@ -183,7 +183,7 @@ export class Seat {
         `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
       ];
     }
-    const bytes = await readIfThere(this.#charterPath);
+    const bytes = await readIfExists(this.#charterPath);
     const kept = bytes && parts.readCharter(bytes, this.identity);
     if (kept === undefined) return;
     await this.take(parts.reenter(kept, this.identity));
@@ -207,14 +207,14 @@ export class Seat {
     // Without the note, the records would not be offered.
     await this.#untilDone(() => this.setAside.note(STORE_DIR, note));
     const aside = await this.#freshStore(why);
-    await this.setAside.look();
+    await this.setAside.refresh();
     return aside;
   }
 
   async #freshStore(why: string): Promise<string> {
     const dir = join(this.#init.dataDir, STORE_DIR);
     await this.#store.close();
-    const aside = await this.#untilDone(() => setAside(dir, why));
+    const aside = await this.#untilDone(() => archivePath(dir, why));
     this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir));
     this.#former = undefined;
     this.#init.log('warn', 'A store was set aside.', { aside, why });
@@ -241,6 +241,6 @@ export class Seat {
   }
 
   get #charterPath(): string {
-    return join(this.#init.dataDir, CHARTER_FILE);
+    return join(this.#init.dataDir, CREDENTIALS_FILE);
   }
 }

@@ -1,6 +1,6 @@
 /** Implements the API's `Backend` by delegating to the member's components. */
 import { join } from 'node:path';
-import { expect, toIso } from '../engine/answers.ts';
+import { expect, toIso } from '../engine/outcomes.ts';
 import type { MemberId, StoreCounts } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Backend } from '../api/dispatch.ts';
@@ -13,7 +13,7 @@ import type {
   MembershipInfo,
   NewInvite,
   Params,
-  PhoneDesk,
+  PhoneRegistry,
   TeamInfo,
 } from '../contract/index.ts';
 import { memberWords } from '../formats/member-words.ts';
@@ -24,29 +24,29 @@ import type { Text } from '../shared/phrases.ts';
 import { SheetExport } from '../sheets/sheet-transfers.ts';
 import { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../device/data-dir.ts';
-import type { Charter, Engine, Log, Parts, Profile } from '../engine/engine.ts';
+import type { TeamCredentials, Engine, Log, Parts, Profile } from '../engine/engine.ts';
 import { Entering } from './entering.ts';
-import { type Keychain, protectionOf } from '../device/key-asking.ts';
+import { type Keychain, protectionOf } from '../device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
 import type { NewTeam } from '../team/calls.ts';
 import { KEY_FILE } from '../device/new-identity.ts';
-import { Newcomer } from '../team/pairing-guest.ts';
+import { PairingGuest } from '../team/pairing-guest.ts';
 import type { StartOptions } from '../device/options.ts';
 import type { NameChange, OwnNames } from '../device/own-names.ts';
-import type { Seat } from './local-state.ts';
+import type { LocalState } from './local-state.ts';
 import { peerWarnings } from '../device/peer-address.ts';
-import type { SetAsideStores } from '../backup/archive.ts';
-import { removedPhrase } from '../team/status-messages.ts';
-import { TeamStay } from './team-lifecycle.ts';
+import type { ArchivedStores } from '../backup/archive.ts';
+import { removedPhrase } from '../team/membership.ts';
+import { TeamLifecycle } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
 import { t } from '../shared/messages/errors.ts';
 
-export interface DeskInit {
+export interface BackendInit {
   readonly parts: Parts;
   readonly options: StartOptions;
-  readonly seat: Seat;
+  readonly seat: LocalState;
   readonly names: OwnNames;
-  readonly phones: PhoneDesk;
+  readonly phones: PhoneRegistry;
   /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   /** `undefined` if no keychain is available. */
@@ -55,7 +55,7 @@ export interface DeskInit {
   readonly log: Log;
 }
 
-export interface TeamDesk extends Backend {
+export interface MemberBackend extends Backend {
   /** Records the address of the HTTP server. */
   servesAt(http: string): void;
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
@@ -64,44 +64,44 @@ export interface TeamDesk extends Backend {
 }
 
 /** Creates the backend, and resumes the stored team if there is one. */
-export async function openTeamDesk(init: DeskInit): Promise<TeamDesk> {
-  const desk = new Desk(init);
+export async function openBackend(init: BackendInit): Promise<MemberBackend> {
+  const desk = new LocalBackend(init);
   await desk.resume();
   return desk;
 }
 
-class Desk implements TeamDesk {
+class LocalBackend implements MemberBackend {
   readonly metrics: Metrics;
   readonly activity = new ActivityLog(Date.now);
   readonly links = new FileLinks();
   readonly manifests = new Map<string, Manifest>();
   readonly transfers = new WindowTransfers();
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
-  readonly #init: DeskInit;
+  readonly #init: BackendInit;
   readonly #doorHandlers = new Set<() => void>();
-  readonly #newcomer: Newcomer;
-  readonly #stay: TeamStay;
+  readonly #newcomer: PairingGuest;
+  readonly #stay: TeamLifecycle;
   readonly #entering: Entering;
   #renaming: Promise<unknown> = Promise.resolve();
   #http: string | undefined;
 
-  constructor(init: DeskInit) {
+  constructor(init: BackendInit) {
     this.#init = init;
     const { parts, options, seat, names, log } = init;
-    this.#newcomer = new Newcomer({
+    this.#newcomer = new PairingGuest({
       parts,
       log,
       mdns: options.mdns,
       identity: () => seat.identity,
-      asker: () => ({ name: names.now.name, person: names.now.person ?? '' }),
+      asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
       join: (invitation) => this.join(invitation),
     });
     this.metrics = createMetrics({ counts: () => this.counts(), engine: () => this.engine() });
-    this.#stay = new TeamStay({
+    this.#stay = new TeamLifecycle({
       ...init,
       activity: this.activity,
       trace: (event) => this.metrics.observeTrace(event),
-      onStarted: () => this.#newcomer.rest(),
+      onStarted: () => this.#newcomer.stopDiscovery(),
       onDoor: () => {
         for (const handler of this.#doorHandlers) handler();
       },
@@ -126,14 +126,14 @@ class Desk implements TeamDesk {
   }
 
   get name(): string {
-    return this.#init.names.now.name;
+    return this.#init.names.current.name;
   }
 
   get person(): string | null {
-    return this.#init.names.now.person ?? null;
+    return this.#init.names.current.person ?? null;
   }
 
-  get phones(): PhoneDesk {
+  get phones(): PhoneRegistry {
     return this.#init.phones;
   }
 
@@ -145,7 +145,7 @@ class Desk implements TeamDesk {
     return this.#init.options.dataDir;
   }
 
-  get setAside(): SetAsideStores {
+  get setAside(): ArchivedStores {
     return this.#init.seat.setAside;
   }
 
@@ -233,7 +233,7 @@ class Desk implements TeamDesk {
     return infoOf(await this.#entering.join(invitation));
   }
 
-  newcomer(): Newcomer {
+  newcomer(): PairingGuest {
     if (this.#stay.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     return this.#newcomer;
   }
@@ -251,7 +251,7 @@ class Desk implements TeamDesk {
   }
 
   async invite(expiresInMs: number): Promise<NewInvite> {
-    return this.#stay.belonging.invite(expiresInMs);
+    return this.#stay.activeSession.invite(expiresInMs);
   }
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
@@ -272,7 +272,7 @@ class Desk implements TeamDesk {
     const engine = this.engine();
     if (engine !== undefined) expect(await engine.execute({ kind: 'rename', ...names.with(change) }), 'renamed');
     try {
-      await names.keep(change);
+      await names.save(change);
     } catch (error) {
       this.#init.log('warn', 'The names could not be kept.', { err: error });
       throw new ApiError('STORE_READ_ONLY', t.phrase('nameNotSaved'));
@@ -280,6 +280,6 @@ class Desk implements TeamDesk {
   }
 }
 
-function infoOf({ team }: Charter): TeamInfo {
+function infoOf({ team }: TeamCredentials): TeamInfo {
   return { teamId: team.id, name: team.name, partitions: team.partitions };
 }

@@ -11,32 +11,32 @@ import { createDispatch, type Dispatch } from '../api/dispatch.ts';
 import { socketGuard, tcpGuard } from '../api/http/guard.ts';
 import { startHttp, type HttpServer } from '../api/http/http-server.ts';
 import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
-import { folderRefusal } from '../status/folder.ts';
+import { explainFolderError } from '../status/folder.ts';
 import { OwnPhones } from '../api/phone/own-phones.ts';
 import {
   httpPort,
   httpToken,
   isServed,
-  keepHttpPort,
-  keepPhones,
+  saveHttpPort,
+  savePhones,
   makeDataDir,
-  phonesKept,
+  readPhones,
   removeStaleSocket,
   socketPath,
   STORE_DIR,
 } from '../device/data-dir.ts';
 import type { Log, Parts } from '../engine/engine.ts';
-import { type KeyAsking, openersOf } from '../device/key-asking.ts';
-import { keptPort } from '../device/listen-ports.ts';
+import { type KeySources, openersOf } from '../device/key-secrets.ts';
+import { stablePort } from '../device/listen-ports.ts';
 import { machineId } from '../device/machine-id.ts';
 import { takeNewIdentity } from '../device/new-identity.ts';
-import { Seat } from './local-state.ts';
+import { LocalState } from './local-state.ts';
 import type { StartOptions } from '../device/options.ts';
 import { OwnNames } from '../device/own-names.ts';
 import { realParts } from './parts.ts';
 import { peerWarnings } from '../device/peer-address.ts';
 import { StartError } from '../engine/start-error.ts';
-import { openTeamDesk, type TeamDesk } from './member-backend.ts';
+import { openBackend, type MemberBackend } from './member-backend.ts';
 
 export interface ReadyLine {
   readonly event: 'ready';
@@ -67,12 +67,12 @@ const INTERFACE_DIR = fileURLToPath(new URL('../../dist/renderer', import.meta.u
 export async function startMember(
   options: StartOptions,
   log: Log,
-  asking: KeyAsking,
+  asking: KeySources,
   parts: Parts = realParts,
 ): Promise<Member> {
   const { dataDir } = options;
   await makeDataDir(dataDir).catch(async (error: unknown) => {
-    throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await folderRefusal(dataDir, error)}`);
+    throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
   });
   const store = await openOwnStore(dataDir, parts);
   const opened: (() => Promise<void>)[] = [];
@@ -89,15 +89,15 @@ export async function startMember(
     const machine = options.machine ?? (await machineId(dataDir));
     const { zone, weight } = options;
     const names = await OwnNames.open(dataDir, options);
-    const seat = await Seat.open({ dataDir, parts, log, store, key });
+    const seat = await LocalState.open({ dataDir, parts, log, store, key });
     closeStore = () => seat.close();
     const phones = new OwnPhones({
-      kept: await phonesKept(dataDir),
-      keep: (bytes) => keepPhones(dataDir, bytes),
+      kept: await readPhones(dataDir),
+      keep: (bytes) => savePhones(dataDir, bytes),
       at: options.phones,
       log,
     });
-    const desk = await openTeamDesk({
+    const desk = await openBackend({
       parts,
       options,
       seat,
@@ -114,7 +114,7 @@ export async function startMember(
     const dispatch = createDispatch(desk);
     const token = await httpToken(dataDir);
     const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openDoors({ options, dispatch, backend: desk, serveFile, token, log, opened });
+    const http = await openEndpoints({ options, dispatch, backend: desk, serveFile, token, log, opened });
     opened.push(() => phones.stop());
     await phones.begin({ dispatch, serveFile, teamId: () => desk.team()?.teamId });
     const url = http?.address ?? null;
@@ -153,13 +153,13 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
     return await parts.openStore(join(dataDir, STORE_DIR));
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw new StartError(5, inUse);
-    throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await folderRefusal(dataDir, error)}`);
+    throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await explainFolderError(dataDir, error)}`);
   }
 }
 
 /** Applies `--create-team` or `--join`. They have no effect on a current member, but do on a removed one. */
 async function enterTeam(
-  desk: TeamDesk,
+  desk: MemberBackend,
   options: StartOptions,
   log: Log,
   { readInvite }: Pick<Parts, 'readInvite'>,
@@ -196,10 +196,10 @@ async function enterTeam(
   }
 }
 
-interface Doors {
+interface EndpointsInit {
   readonly options: StartOptions;
   readonly dispatch: Dispatch;
-  readonly backend: TeamDesk;
+  readonly backend: MemberBackend;
   readonly serveFile: ServeFile;
   readonly token: string;
   readonly log: Log;
@@ -207,7 +207,7 @@ interface Doors {
 }
 
 /** Opens the socket for the command line, and HTTP over TCP if configured. */
-async function openDoors({
+async function openEndpoints({
   options,
   dispatch,
   backend,
@@ -215,7 +215,7 @@ async function openDoors({
   token,
   log,
   opened,
-}: Doors): Promise<HttpServer | undefined> {
+}: EndpointsInit): Promise<HttpServer | undefined> {
   const shared = {
     dispatch,
     backend,
@@ -238,10 +238,10 @@ async function openDoors({
   try {
     // Another process may take the port between the check and the bind.
     const http =
-      port === 0 ? await listenAt(await keptPort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
+      port === 0 ? await listenAt(await stablePort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
     opened.push(() => http.stop());
     if (port === 0 && http.port !== known)
-      await keepHttpPort(options.dataDir, http.port).catch((error: unknown) =>
+      await saveHttpPort(options.dataDir, http.port).catch((error: unknown) =>
         log('warn', 'The port of HTTP could not be kept.', { err: error }),
       );
     return http;

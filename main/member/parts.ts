@@ -11,18 +11,18 @@ import {
   admitMember,
 } from '../../p2p/index.ts';
 import type { MemberId, NodeConfig, Signer } from '../../p2p/index.ts';
-import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
-import type { Identity as NetIdentity } from '../../p2p/libp2p/identity.ts';
-import { newIdentity } from '../../p2p/libp2p/identity.ts';
-import { decodeInvite, encodeInvite, InviteInvalidError } from '../../p2p/libp2p/invite.ts';
+import { DeviceKey } from '../../p2p/libp2p/keys/device-key.ts';
+import type { Identity as NetIdentity } from '../../p2p/libp2p/keys/identity.ts';
+import { newIdentity } from '../../p2p/libp2p/keys/identity.ts';
+import { decodeInvite, encodeInvite, InviteInvalidError } from '../../p2p/libp2p/joining/invite.ts';
 import type { NetLog } from '../../p2p/libp2p/log.ts';
-import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
+import { PairingDiscovery } from '../../p2p/libp2p/discovery/pairing-discovery.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../storage/index.ts';
 import { joinAdvicePhrase } from '../formats/dial-messages.ts';
-import { admitJoiner, asReturning, decodeCharter, encodeCharter } from '../device/team-credentials.ts';
-import type { CharterFacts } from '../device/team-credentials.ts';
-import type { Charter, Engine, Identity, Log, Membership, MembershipInit, Parts } from '../engine/engine.ts';
+import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../device/team-credentials.ts';
+import type { StoredCredentials } from '../device/team-credentials.ts';
+import type { TeamCredentials, Engine, Identity, Log, Membership, MembershipInit, Parts } from '../engine/engine.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
 import { systemClock, systemRandom } from '../engine/system-ports.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -58,19 +58,19 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
   },
 
   readCharter: (bytes, { signer }) => {
-    const facts = decodeCharter(bytes);
+    const facts = decodeCredentials(bytes);
     return isSignedIn(facts.team, signer.member, facts.admission, signer) ? charterOf(facts) : undefined;
   },
 
-  teamOf: (charter) => decodeCharter(charter).team,
+  teamOf: (charter) => decodeCredentials(charter).team,
 
-  introduce: (charter, introduced) => charterOf({ ...decodeCharter(charter.bytes), introduced }),
+  introduce: (charter, introduced) => charterOf({ ...decodeCredentials(charter.bytes), introduced }),
 
-  reenter: (charter, { signer }) => charterOf(asReturning(decodeCharter(charter.bytes), signer.member)),
+  reenter: (charter, { signer }) => charterOf(asReturning(decodeCredentials(charter.bytes), signer.member)),
 
   acceptAdmission: (invite, answer, { signer }) => {
     const { teamId } = decodeInvite(invite);
-    const facts = decodeCharter(answer);
+    const facts = decodeCredentials(answer);
     const isForUs = isSignedIn(facts.team, signer.member, facts.admission, signer);
     if (facts.team.id !== teamId || !isForUs) throw new Error('the answer is not to this invite');
     const isKnown = facts.introduced.some(({ member }) => member === facts.admission.by);
@@ -92,10 +92,10 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
       },
     }),
 
-  searchNeighbours: (log) => new NeighbourSearch(netLog(log)),
+  searchNeighbours: (log) => new PairingDiscovery(netLog(log)),
 
   askToBeLetIn: async ({ identity, log, ...request }) =>
-    (await import('../../p2p/libp2p/pairing.ts')).askToBeLetIn({
+    (await import('../../p2p/libp2p/joining/pairing.ts')).requestPairing({
       ...request,
       identity: netIdentityOf(identity),
       log: netLog(log),
@@ -114,7 +114,7 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
   },
 
   joinTeam: async ({ identity, invite, request, timeoutMs, mdns, log }) => {
-    const { JoinError, joinTeam } = await import('../../p2p/libp2p/join.ts');
+    const { JoinError, joinTeam } = await import('../../p2p/libp2p/joining/join.ts');
     try {
       const answer = await joinTeam({
         identity: netIdentityOf(identity),
@@ -160,7 +160,7 @@ async function openMembership(
   { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
   config: NodeConfig,
 ): Promise<Membership> {
-  const { team, admission, firstStatus, introduced } = decodeCharter(charter.bytes);
+  const { team, admission, firstStatus, introduced } = decodeCredentials(charter.bytes);
   const clock = systemClock();
   const { signer } = identity;
   const driver = await Driver.start({
@@ -241,8 +241,8 @@ function known(identity: NetIdentity): Identity {
   return { signer: identity.signer };
 }
 
-function charterOf(facts: CharterFacts): Charter {
-  return { team: facts.team, bytes: encodeCharter(facts) };
+function charterOf(facts: StoredCredentials): TeamCredentials {
+  return { team: facts.team, bytes: encodeCredentials(facts) };
 }
 
 function netIdentityOf({ signer }: Identity): NetIdentity {

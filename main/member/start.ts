@@ -26,7 +26,7 @@ export async function start(
   // While joining, only an `AbortSignal` timeout may be pending, and that does not keep the process alive.
   const alive = setInterval(() => undefined, DAY_MS);
   try {
-    const options = optionsWithDoor(parseStartOptions(argv, env));
+    const options = withHttpForOpen(parseStartOptions(argv, env));
     const ask = askGiven(
       takePassphrase(env),
       askAtTerminal(process.stdin, (text) => process.stderr.write(text)),
@@ -57,7 +57,7 @@ export async function start(
 }
 
 /** `--open` implies an HTTP server. */
-function optionsWithDoor(options: StartOptions): StartOptions {
+function withHttpForOpen(options: StartOptions): StartOptions {
   return options.open && options.http === undefined ? { ...options, http: { host: '127.0.0.1', port: 0 } } : options;
 }
 

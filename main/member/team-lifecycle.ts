@@ -4,18 +4,18 @@ import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../contract/index.ts';
 import type { ActivityLog } from '../status/activity.ts';
-import type { Charter, Log, Parts, Profile } from '../engine/engine.ts';
+import type { TeamCredentials, Log, Parts, Profile } from '../engine/engine.ts';
 import { Leaving } from './leaving.ts';
 import type { StartOptions } from '../device/options.ts';
 import type { OwnNames } from '../device/own-names.ts';
-import type { Seat } from './local-state.ts';
-import { removedPhrase, standingOf } from '../team/status-messages.ts';
+import type { LocalState } from './local-state.ts';
+import { removedPhrase, membershipOf } from '../team/membership.ts';
 import { startSession, type TeamSession } from './team-session.ts';
 
-export interface StayInit {
+export interface LifecycleInit {
   readonly parts: Parts;
   readonly options: StartOptions;
-  readonly seat: Seat;
+  readonly seat: LocalState;
   readonly names: OwnNames;
   /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
@@ -29,8 +29,8 @@ export interface StayInit {
   readonly onStarted: () => void;
 }
 
-export class TeamStay {
-  readonly #init: StayInit;
+export class TeamLifecycle {
+  readonly #init: LifecycleInit;
   readonly #leaving: Leaving;
   readonly #handlers = new Set<() => void>();
   #session: TeamSession | undefined;
@@ -39,7 +39,7 @@ export class TeamStay {
   #renewing: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(init: StayInit) {
+  constructor(init: LifecycleInit) {
     this.#init = init;
     this.#leaving = new Leaving({
       seat: init.seat,
@@ -48,7 +48,7 @@ export class TeamStay {
         this.#session = undefined;
         this.#status = undefined;
       },
-      onOver: () => this.tell(),
+      onOver: () => this.notify(),
     });
   }
 
@@ -68,13 +68,13 @@ export class TeamStay {
   }
 
   membership(): MembershipInfo | undefined {
-    return this.#session && standingOf(this.#session.engine);
+    return this.#session && membershipOf(this.#session.engine);
   }
 
   /** Like `present`, but also throws `NO_TEAM` if this device was removed. */
-  get belonging(): TeamSession {
+  get activeSession(): TeamSession {
     const { present } = this;
-    const standing = standingOf(present.engine);
+    const standing = membershipOf(present.engine);
     if (standing.status === 'removed') throw new ApiError('NO_TEAM', removedPhrase(standing));
     return present;
   }
@@ -85,13 +85,13 @@ export class TeamStay {
     if (charter !== undefined) await this.start(charter);
   }
 
-  async start(charter: Charter): Promise<void> {
+  async start(charter: TeamCredentials): Promise<void> {
     const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
     activity.reset();
     const session = await startSession({
       ...rest,
       charter,
-      profile: { ...place, ...names.now },
+      profile: { ...place, ...names.current },
       store: seat.store,
       identity: seat.identity,
       remember: (records) => seat.remember(records),
@@ -108,7 +108,7 @@ export class TeamStay {
     activity.begin(session.engine.members().map(({ record }) => record));
     session.engine.onNotice((notice) => {
       activity.notice(notice);
-      if (notice.kind === 'members') this.#look();
+      if (notice.kind === 'members') this.#onMembersChanged();
     });
     // The process ended before the store was archived, so it is unknown whether the handoff was complete.
     if (this.#status === 'left') this.#closeDown(session, true);
@@ -122,7 +122,7 @@ export class TeamStay {
   }
 
   async leave(choice: { readonly force: boolean; readonly timeoutMs: number }): Promise<LeaveResult> {
-    return this.#leaving.ask(this.belonging.engine, choice);
+    return this.#leaving.ask(this.activeSession.engine, choice);
   }
 
   /** Subscribes to this device entering or leaving a team. */
@@ -131,7 +131,7 @@ export class TeamStay {
     return () => void this.#handlers.delete(handler);
   }
 
-  tell(): void {
+  notify(): void {
     for (const handler of this.#handlers) handler();
   }
 
@@ -154,19 +154,19 @@ export class TeamStay {
     this.#session = undefined;
     this.#renewing = session
       .stop()
-      .then(() => seat.beginAnew(writes))
+      .then(() => seat.replaceStaleStore(writes))
       .then(() => this.resume())
       .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
-      .finally(() => this.tell());
+      .finally(() => this.notify());
   }
 
   /** Reacts to a change of this device's membership status. */
-  #look(): void {
+  #onMembersChanged(): void {
     const session = this.#session;
     const status = session?.engine.standing().status;
     if (session === undefined || status === this.#status) return;
     this.#status = status;
-    if (status === 'removed') this.tell();
+    if (status === 'removed') this.notify();
     if (status === 'left') this.#closeDown(session);
   }
 

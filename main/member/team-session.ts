@@ -1,7 +1,7 @@
 /** Starts and stops everything that a member runs while it is in a team: the engine, the network and the features. */
-import { addressesToTell, StoreReadOnlyError } from '../../p2p/index.ts';
+import { addressesToAdvertise, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
@@ -12,26 +12,35 @@ import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
 import { OpenedParts } from '../files/opened-parts.ts';
 import { Parts as FileParts } from '../files/parts.ts';
-import { ScarceFiles } from '../files/scarce-files.ts';
+import { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { openSearch, type Search } from '../search/search.ts';
-import type { Charter, Engine, Identity, Log, Membership, Parts, Profile, RunningHost } from '../engine/engine.ts';
+import type {
+  TeamCredentials,
+  Engine,
+  Identity,
+  Log,
+  Membership,
+  Parts,
+  Profile,
+  RunningHost,
+} from '../engine/engine.ts';
 import { Invites } from '../team/invites.ts';
-import { KeptAddresses } from '../device/kept-addresses.ts';
-import { MergingItself } from '../records/auto-merge.ts';
+import { SavedAddresses } from '../device/saved-addresses.ts';
+import { AutoMerge } from '../records/auto-merge.ts';
 import { LateNetwork } from './late-network.ts';
-import { LettingIn } from '../team/pairing-host.ts';
-import { type ListenPlan, mustListen, planListening } from '../device/listen-ports.ts';
+import { PairingHost } from '../team/pairing-host.ts';
+import { type ListenPlan, assertCanListen, planListening } from '../device/listen-ports.ts';
 import type { StartOptions } from '../device/options.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface TeamSession extends TeamServices {
-  readonly charter: Charter;
+  readonly charter: TeamCredentials;
   readonly engine: Engine;
   /** Resolves when the network has started. Rejects if an address cannot be bound. */
   readonly online: Promise<void>;
   addresses(): readonly string[];
   readonly search: Pick<Search, 'find'>;
-  readonly merging: Pick<MergingItself, 'merge'>;
+  readonly merging: Pick<AutoMerge, 'merge'>;
   readonly files: Files;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
@@ -41,7 +50,7 @@ export interface TeamSession extends TeamServices {
 
 export interface SessionInit {
   readonly parts: Parts;
-  readonly charter: Charter;
+  readonly charter: TeamCredentials;
   readonly identity: Identity;
   readonly profile: Profile;
   readonly version: string;
@@ -62,7 +71,7 @@ const INVITE_ADDRESSES_MAX = 8;
 /** An invite lists one address for each of these other members, which can locate the inviter if it has moved. */
 const INVITE_NEIGHBOURS_MAX = 2;
 /** Lifetime of an invite issued by pairing, which is used immediately. */
-const INVITE_AT_DOOR_MS = 2 * 60_000;
+const PAIRING_INVITE_MS = 2 * 60_000;
 /** How often local addresses are polled, so that peers find a laptop again after it changes networks. */
 const ADDRESS_POLL_MS = 3_000;
 const REMEMBER_MS = 2_000;
@@ -73,7 +82,7 @@ const DIALS_MAX = 4;
 export async function startSession(init: SessionInit): Promise<TeamSession> {
   const { parts, charter, identity, store } = init;
   const invites = new Invites(store, Date.now);
-  const kept = await KeptAddresses.open(store);
+  const kept = await SavedAddresses.open(store);
   const membership = await parts.openMembership({
     charter,
     identity,
@@ -86,7 +95,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const { engine } = membership;
   let lost: ListenPlan['lost'] = [];
   const start = async (): Promise<RunningHost> => {
-    await mustListen(init.options.listen);
+    await assertCanListen(init.options.listen);
     const plan = await planListening(init.options.listen, addressesOf(identity, membership.records()));
     ({ lost } = plan);
     if (lost.length > 0)
@@ -123,11 +132,11 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     engine,
     log: init.log,
   });
-  const merging = new MergingItself({ engine, self: identity.signer.member, log: init.log });
+  const merging = new AutoMerge({ engine, self: identity.signer.member, log: init.log });
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
-  const scarce = await ScarceFiles.open({ store, parts: new FileParts(engine), log: init.log });
+  const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce });
   const collector = new Collector({
     engine,
@@ -142,7 +151,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     await network?.online;
     const issued = await invites.issue(expiresInMs, madeFor);
     const addresses = [
-      ...addressesToTell(network?.host?.addresses() ?? []).slice(0, INVITE_ADDRESSES_MAX),
+      ...addressesToAdvertise(network?.host?.addresses() ?? []).slice(0, INVITE_ADDRESSES_MAX),
       ...neighbours(engine, identity),
     ];
     const { team } = charter;
@@ -155,15 +164,15 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     });
     return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt) };
   };
-  const lettingIn = new LettingIn({
+  const lettingIn = new PairingHost({
     host: async () => {
       await network?.online;
-      return hostAtDoor(init, engine, network?.host);
+      return hostForPairing(init, engine, network?.host);
     },
     offer: () => ({ team: charter.team.name, person: engine.personOf(identity.signer.member) ?? '' }),
-    inviteFor: async (joiner) => (await invite(INVITE_AT_DOOR_MS, joiner)).invite,
+    inviteFor: async (joiner) => (await invite(PAIRING_INVITE_MS, joiner)).invite,
     log: init.log,
-    onNews: init.onDoor,
+    onChange: init.onDoor,
   });
 
   return {
@@ -197,7 +206,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
 }
 
 /** @throws ApiError if this member cannot accept pairing. */
-function hostAtDoor({ options }: SessionInit, engine: Engine, host: RunningHost | undefined): RunningHost {
+function hostForPairing({ options }: SessionInit, engine: Engine, host: RunningHost | undefined): RunningHost {
   const { quarantine } = engine.condition();
   const { status } = engine.standing();
   if (host === undefined || (status !== 'up' && status !== 'joining'))
@@ -209,7 +218,7 @@ function hostAtDoor({ options }: SessionInit, engine: Engine, host: RunningHost 
 
 interface NetworkInit {
   readonly invites: Invites;
-  readonly kept: KeptAddresses;
+  readonly kept: SavedAddresses;
   readonly listen: readonly string[];
 }
 
@@ -275,7 +284,7 @@ const HOPELESS: readonly DialOutcome[] = ['turned-away', 'other-peer', 'not-ring
 /** Dials and forgets addresses that the user enters. */
 function dialling(
   { log, options }: SessionInit,
-  kept: KeptAddresses,
+  kept: SavedAddresses,
   running: () => LateNetwork | undefined,
 ): Pick<TeamSession, 'dial' | 'forgetAddress'> {
   let underWay = 0;
@@ -313,7 +322,7 @@ function dialling(
 }
 
 async function keepOrForget(
-  kept: KeptAddresses,
+  kept: SavedAddresses,
   address: string,
   isWanted: boolean,
   drop: (address: string) => void,
@@ -322,7 +331,7 @@ async function keepOrForget(
     await kept.forget(address);
     return false;
   }
-  const oldest = await kept.keep(address);
+  const oldest = await kept.add(address);
   if (oldest !== undefined) drop(oldest);
   return true;
 }

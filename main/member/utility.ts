@@ -1,11 +1,11 @@
 /** Runs the member as an Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
 import { openSession } from '../api/socket/frames.ts';
-import { KeychainAtParent } from '../device/keychain-at-parent.ts';
+import { KeychainProxy } from '../device/keychain-proxy.ts';
 import { openLog } from '../engine/log.ts';
 import { startMember, type Member } from './member.ts';
 import { parseStartOptions } from '../device/options.ts';
 import { askGiven, takePassphrase } from '../device/passphrase.ts';
-import { PersonAtWindow } from '../device/person-at-window.ts';
+import { PassphrasePrompt } from '../device/passphrase-prompt.ts';
 import { StartError } from '../engine/start-error.ts';
 
 /** The parts of Electron's `MessagePortMain` and `ParentPort` that are used here. */
@@ -44,8 +44,8 @@ async function main(): Promise<void> {
     log('error', 'This is the member of the desktop app: run "ringleaf start" instead.');
     process.exit(1);
   }
-  const person = new PersonAtWindow((message) => parent.postMessage(message));
-  const keychain = new KeychainAtParent((message) => parent.postMessage(message));
+  const person = new PassphrasePrompt((message) => parent.postMessage(message));
+  const keychain = new KeychainProxy((message) => parent.postMessage(message));
   const passphrase = askGiven(takePassphrase(process.env), (wasWrong) => person.ask(wasWrong));
   const running = startMember(parseOptions(parent), log, { passphrase, keychain });
   parent.on('message', ({ data, ports }) => {

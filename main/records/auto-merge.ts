@@ -1,22 +1,22 @@
-/** Runs `AutomaticMerges` with the real clock and the member's engine. */
+/** Runs `MergeScheduler` with the real clock and the member's engine. */
 import type { MemberId } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
-import { AutomaticMerges } from './automatic-merges.ts';
+import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 
-export interface MergingInit {
+export interface AutoMergeInit {
   readonly engine: Pick<Engine, 'execute' | 'onNotice' | 'bucketSettings' | 'ownersOf'>;
   readonly self: MemberId;
   readonly log: Log;
 }
 
-export class MergingItself {
-  readonly #merges: AutomaticMerges;
+export class AutoMerge {
+  readonly #merges: MergeScheduler;
   readonly #stopNotices: () => void;
 
-  constructor({ engine, self, log }: MergingInit) {
+  constructor({ engine, self, log }: AutoMergeInit) {
     const failed = (error: unknown): void => log('warn', 'Versions of a key could not be merged.', { err: error });
-    this.#merges = new AutomaticMerges({
+    this.#merges = new MergeScheduler({
       self,
       execute: (command, done) => {
         engine.execute(command).then(done, (error: unknown) => {

@@ -12,7 +12,7 @@ import {
   toWriteResult,
   whoIn,
   readHistory,
-} from '../engine/answers.ts';
+} from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -37,7 +37,7 @@ import {
 } from '../formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../formats/unsaved.ts';
 import { decodeValue } from '../formats/values.ts';
-import type { MergingItself } from './auto-merge.ts';
+import type { AutoMerge } from './auto-merge.ts';
 import { readCopies } from './copies.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
 import { keepFolder, madeFolders } from './made-folders.ts';
@@ -47,7 +47,7 @@ import { withFallback } from '../engine/offline-fallback.ts';
 import { inKeyOrder, patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 
-export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<MergingItself, 'merge'> } };
+export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<AutoMerge, 'merge'> } };
 
 const KEYS_LIMIT_DEFAULT = 100;
 /** A value has up to 1 MiB, so this also limits a result to 64 MiB. */

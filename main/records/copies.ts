@@ -1,10 +1,10 @@
 /** Counts the copies of several keys in one call, for the rows of a list. Every holder of each key is queried. */
-import { Turns } from '../files/turns.ts';
+import { Semaphore } from '../files/semaphore.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyCopies } from '../contract/index.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 
 /** In a large team one screen of rows causes thousands of requests, which must not delay reads and writes. */
 const AT_ONCE = 8;
@@ -15,7 +15,7 @@ export async function readCopies(
   bucket: string,
   keys: readonly string[],
 ): Promise<readonly KeyCopies[]> {
-  const turns = new Turns(AT_ONCE);
+  const turns = new Semaphore(AT_ONCE);
   const counted = await Promise.all(keys.map((key) => turns.take(() => countCopies(engine, bucket, key))));
   return counted.filter((one) => one !== undefined);
 }
@@ -27,7 +27,7 @@ async function countCopies(
 ): Promise<KeyCopies | undefined> {
   try {
     const { primaries, holders, dots, silent } = expect(
-      await executePatiently(engine, { kind: 'placement', bucket, key }),
+      await executeWithRetry(engine, { kind: 'placement', bucket, key }),
       'placed',
     );
     const answered = new Set(holders.map(({ member }) => member));

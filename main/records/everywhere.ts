@@ -5,7 +5,7 @@
 import type { BucketSettings } from '../../p2p/index.ts';
 import { DEFAULT_SETTINGS, PARTS_BUCKET } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import type { EverywhereOffer } from '../contract/index.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 

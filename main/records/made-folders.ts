@@ -5,7 +5,7 @@
  */
 import { BUCKET_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { beginBucket } from './everywhere.ts';
 

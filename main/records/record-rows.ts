@@ -4,11 +4,11 @@
  */
 import type { Engine } from '../engine/engine.ts';
 import type { Command, IndexEntry, ReadOutcome } from '../../p2p/index.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { essenceOf } from '../formats/charset.ts';
 import type { KeyPage, RecordPage, RecordRow } from '../contract/index.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
@@ -83,7 +83,7 @@ async function readRow(
 /** Returns `undefined` if no quorum answers. */
 async function attempt(engine: Engine, command: Command): Promise<ReadOutcome | undefined> {
   try {
-    return expect(await executePatiently(engine, command), 'read');
+    return expect(await executeWithRetry(engine, command), 'read');
   } catch (error) {
     if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
     throw error;

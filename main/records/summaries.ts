@@ -3,10 +3,10 @@
  * a checklist. They spare the window from fetching values of up to 1 MiB each.
  */
 import type { Engine } from '../engine/engine.ts';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
-import { executePatiently } from '../engine/backoff.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
 import { picturesIn } from '../shared/links/pictures-in.ts';
 import type { Summary } from '../contract/summary.ts';
 import type { Phrase } from '../contract/index.ts';
@@ -30,7 +30,7 @@ export async function readSummaries(
 
 async function readSummary(engine: Engine, bucket: string, key: string): Promise<Summary | undefined> {
   try {
-    const { siblings } = expect(await executePatiently(engine, { kind: 'get', bucket, key, r: 'one' }), 'read');
+    const { siblings } = expect(await executeWithRetry(engine, { kind: 'get', bucket, key, r: 'one' }), 'read');
     const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
     return newest?.value === undefined ? undefined : { key, ...summaryOf(key, newest.value, newest.contentType) };
   } catch (error) {

@@ -68,7 +68,7 @@ export class Follower {
   /** When pending changes were last indexed. */
   #tookMs = 0;
   /** Callbacks of the queries that wait for pending changes. */
-  #sought: (() => void)[] = [];
+  #waitingQueries: (() => void)[] = [];
   #isTaking = false;
   #endPause: () => void = () => undefined;
   /** Time worked since the last pause. */
@@ -93,7 +93,7 @@ export class Follower {
     if (!this.#isWhole) return false;
     if (this.#changed.size === 0 && !this.#isTaking) return !this.#isBehind;
     const { promise, resolve } = Promise.withResolvers<boolean>();
-    this.#sought.push(() => resolve(true));
+    this.#waitingQueries.push(() => resolve(true));
     this.#endPause();
     const timer = setTimeout(() => resolve(false), SOUGHT_MS_MAX);
     const isDone = await promise;
@@ -137,7 +137,12 @@ export class Follower {
   async #settle(): Promise<void> {
     const untilMs = performance.now() + LATE_MS_MAX;
     let isBusy = true;
-    while (isBusy && this.#sought.length === 0 && !this.#stopped.signal.aborted && performance.now() < untilMs) {
+    while (
+      isBusy &&
+      this.#waitingQueries.length === 0 &&
+      !this.#stopped.signal.aborted &&
+      performance.now() < untilMs
+    ) {
       this.#changes = 0;
       await this.#pause();
       // Call `isBusy` on every iteration, because it measures the time since its previous call.
@@ -172,9 +177,9 @@ export class Follower {
   async #takeChanged(): Promise<void> {
     // Sorting in index order makes each batch touch few pages.
     const refs = [...this.#changed.values()].sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
-    const sought = this.#sought;
+    const sought = this.#waitingQueries;
     this.#changed.clear();
-    this.#sought = [];
+    this.#waitingQueries = [];
     this.#isTaking = true;
     await this.#add(refs.map((ref) => ({ ref })));
     this.#isTaking = false;

@@ -1,6 +1,6 @@
 /** The messages between the member and the index thread. */
 import type { Found, Value } from './texts.ts';
-import type { Sought } from './words.ts';
+import type { QueryWord } from './words.ts';
 
 /** A key with its Merkle leaf, and the hash of its siblings' clocks. */
 export interface Entry {
@@ -32,7 +32,7 @@ export interface Document extends KeyName {
 }
 
 export interface Query {
-  readonly words: readonly Sought[];
+  readonly words: readonly QueryWord[];
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
@@ -51,7 +51,7 @@ export interface IndexCalls {
   readonly find: (query: Query) => readonly KeyName[];
   /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (
-    words: readonly Sought[],
+    words: readonly QueryWord[],
     documents: readonly (KeyName & { readonly values: readonly Value[] })[],
   ) => readonly (Found | undefined)[];
   readonly close: () => void;

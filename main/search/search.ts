@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../p2p/index.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { SearchHit, SearchPage } from '../contract/index.ts';
 import { fileFactsOf } from '../formats/manifest.ts';
@@ -15,11 +15,11 @@ import { wordsOf } from './words.ts';
 
 export interface Search {
   /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
-  find(question: Question): Promise<SearchPage>;
+  find(question: SearchRequest): Promise<SearchPage>;
   stop(): Promise<void>;
 }
 
-export interface Question {
+export interface SearchRequest {
   readonly q: string;
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */

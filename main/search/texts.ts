@@ -1,7 +1,7 @@
 /** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../shared/merge/json-source.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
-import { begunWords, placeIn, type Sought } from './words.ts';
+import { begunWords, placeIn, type QueryWord } from './words.ts';
 
 export interface Value {
   readonly bytes: Uint8Array;
@@ -52,7 +52,7 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
 }
 
 /** Locates the best match; `undefined` unless all words occur. */
-export function findIn(name: string, values: readonly Value[], sought: readonly Sought[]): Found | undefined {
+export function findIn(name: string, values: readonly Value[], sought: readonly QueryWord[]): Found | undefined {
   // The words may be spread over several lines. The line with the most matches is shown.
   const missing = new Set(sought);
   const begunIn = (text: string): number => {
@@ -76,7 +76,7 @@ export function findIn(name: string, values: readonly Value[], sought: readonly 
 }
 
 /** Cuts a snippet around a match. */
-function around(line: string, sought: readonly Sought[]): string {
+function around(line: string, sought: readonly QueryWord[]): string {
   const text = line.replace(/\s+/g, ' ').trim();
   if (text.length <= SNIPPET_CHARS) return text;
   const at = Math.max(0, ...sought.map((word) => placeIn(text, word)));

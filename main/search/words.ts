@@ -43,10 +43,10 @@ const WORD_CHARS_MAX = 64;
 let segmenter: Intl.Segmenter | undefined;
 
 /** A query word with its alternative spellings, such as `muller` and `mueller` for `Müller`. Any of them may match. */
-export type Sought = readonly [string, ...string[]];
+export type QueryWord = readonly [string, ...string[]];
 
 /** Splits a query into words, keeping order and duplicates. */
-export function wordsOf(text: string): readonly Sought[] {
+export function wordsOf(text: string): readonly QueryWord[] {
   const others = askedWords(plain(spelt(composed(text))));
   return askedWords(plain(text)).map((word, at) => {
     const other = others[at] ?? word;
@@ -91,7 +91,7 @@ function spelt(letters: string): string {
 }
 
 /** Returns the word's approximate offset, or -1. */
-export function placeIn(text: string, spellings: Sought): number {
+export function placeIn(text: string, spellings: QueryWord): number {
   const places = [plain(text), plain(spelt(composed(text)))].flatMap((letters) =>
     spellings.map((one) => letters.indexOf(one)),
   );
@@ -99,7 +99,7 @@ export function placeIn(text: string, spellings: Sought): number {
 }
 
 /** Returns the query words that are a prefix of a word in the text, or occur in a run without spaces. */
-export function begunWords(text: string, sought: readonly Sought[]): readonly Sought[] {
+export function begunWords(text: string, sought: readonly QueryWord[]): readonly QueryWord[] {
   const letters = withUmlautsSpelt(text);
   // Most lines do not match, so check for substrings before tokenizing.
   const there = sought.filter((spellings) => spellings.some((one) => letters.includes(one)));

@@ -1,5 +1,5 @@
 /** The content types that the editor supports, and what a type or a key's extension implies. */
-import { faultWords, parseSource } from './merge/json-source.ts';
+import { formatJsonError, parseSource } from './merge/json-source.ts';
 import { visible } from './visible.ts';
 import { t } from './messages.ts';
 
@@ -40,10 +40,10 @@ export function labelOf(contentType: string): string {
 }
 
 /** The kind of a record from the user's point of view. */
-export type Thing = 'Note' | 'Checklist' | 'Record' | 'Picture' | 'File';
+export type RecordKind = 'Note' | 'Checklist' | 'Record' | 'Picture' | 'File';
 
 /** @param isChecklist Needed because checklists and records have the same content type. */
-export function thingOf(contentType: string, isChecklist = false): Thing {
+export function recordKindOf(contentType: string, isChecklist = false): RecordKind {
   /* eslint-disable ringleaf/no-bare-text -- identifiers, not labels */
   const essence = essenceOf(contentType);
   if (essence === 'application/json' || essence.endsWith('+json')) return isChecklist ? 'Checklist' : 'Record';
@@ -59,13 +59,13 @@ export function guessContentType(key: string): string {
 }
 
 /** Describes the syntax error in a JSON text, with line and column; `null` if the text is valid. */
-export function jsonFault(text: string): string | null {
+export function jsonErrorOf(text: string): string | null {
   try {
     JSON.parse(text.replace(/^\uFEFF/, ''));
     return null;
   } catch (error) {
     const read = parseSource(text);
-    if ('fault' in read) return faultWords(text, read.fault);
+    if ('fault' in read) return formatJsonError(text, read.fault);
     return error instanceof Error ? error.message : t('jsonInvalid');
   }
 }

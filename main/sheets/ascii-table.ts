@@ -19,7 +19,7 @@ const CELL_BEGINS = /(?:^|[,;\t\r\n] ?)$/;
 const ROW_COUNT = /^\(\d+ \p{L}+\)$/u;
 
 /** Returns `undefined` if the text is not an ASCII table. Rules become empty rows, which preserves row numbers. */
-export function drawnRows(text: string): readonly (readonly string[])[] | undefined {
+export function asciiTableRows(text: string): readonly (readonly string[])[] | undefined {
   const first = text.split(LINE_END, HEAD_ROWS_MAX);
   const headAt = first.findIndex((line) => line.includes('|'));
   const [head = '', below = ''] = first.slice(headAt).map((line) => line.trim());

@@ -1,10 +1,10 @@
-import { givingWay } from '../engine/backoff.ts';
+import { createYielder } from '../engine/backoff.ts';
 
 const CHUNK_CHARS = 64 * 1024;
 
 /** Joins texts into UTF-8 chunks, and lets other requests run between them. */
 export async function* inChunks(texts: Iterable<string>): AsyncGenerator<Uint8Array, void> {
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   let chunk = '';
   for (const text of texts) {
     chunk += text;

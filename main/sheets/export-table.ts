@@ -5,21 +5,21 @@
  */
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import { expect } from '../engine/answers.ts';
+import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { Away } from '../engine/away.ts';
+import { OfflineDevices } from '../engine/away.ts';
 import { everyKey, readKeys, type Walk } from '../engine/every-key.ts';
-import { executePatiently, givingWay } from '../engine/backoff.ts';
-import { Reach } from '../engine/offline-fallback.ts';
+import { executeWithRetry, createYielder } from '../engine/backoff.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
 import { encodeValue } from '../formats/values.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 
 import { cellOf, recordIn } from './record-row.ts';
-import { KEY_COLUMN, madeName } from './row-keys.ts';
-import { spell, type Cell } from '../shared/fields/cell.ts';
+import { KEY_COLUMN, keyFromText } from './row-keys.ts';
+import { cellToText, type Cell } from '../shared/fields/cell.ts';
 import { revived, type Rows } from './sheet.ts';
-import { saysTotal } from './total-row.ts';
+import { isTotalLabel } from './total-row.ts';
 import { t } from '../shared/messages/sheets.ts';
 
 /** The limits of an Excel sheet. */
@@ -57,11 +57,11 @@ export async function exportTable(
   bucket: string,
   { only, isHereEnough = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
-  const away = new Away();
+  const away = new OfflineDevices();
   const records = new PackedRows();
   const columns = new Set<string>();
   let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
-  const reach = new Reach(engine, isHereEnough);
+  const reach = new BulkAccess(engine, isHereEnough);
   const lacks = { something: false };
   const onAway = (page: Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>): void => {
     lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
@@ -70,8 +70,8 @@ export async function exportTable(
   const read = async (key: string): Promise<ReadOutcome> =>
     isHereEnough
       ? reach.read({ bucket, key })
-      : expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
-  const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, mustHearAll: false, onAway, read };
+      : expect(await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
+  const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, requiresAllOwners: false, onAway, read };
   for await (const { key, found } of only === undefined
     ? everyKey(engine, walk)
     : readSelectedKeys(engine, walk, only)) {
@@ -146,7 +146,7 @@ export async function withoutKeys(rows: Rows): Promise<Rows> {
 
 /** The first column that can replace the keys. */
 async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   let candidates: readonly number[] | undefined;
   let duplicate: number | undefined;
   for (const cells of rows) {
@@ -155,10 +155,10 @@ async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
       candidates = [...cells.keys()].slice(1);
       continue;
     }
-    const key = spell(cells[0]);
-    candidates = candidates.filter((at) => spell(cells[at]) === key);
+    const key = cellToText(cells[0]);
+    candidates = candidates.filter((at) => cellToText(cells[at]) === key);
     [duplicate] = candidates;
-    if (duplicate === undefined || madeName(key) !== key || cells.some(saysTotal)) return undefined;
+    if (duplicate === undefined || keyFromText(key) !== key || cells.some(isTotalLabel)) return undefined;
     await giveWay();
   }
   return duplicate;

@@ -8,7 +8,7 @@
  *     Chair    4       B2             x      sold
  */
 import { numberOf } from '../shared/merge/amounts.ts';
-import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
+import { isEmpty, cellToText, type Cell } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import { dateOf } from '../shared/fields/spellings.ts';
 
@@ -23,7 +23,7 @@ const LABEL = /:\s*$/;
 
 export interface HeadingHints {
   /** The table is known to have headings. */
-  readonly isThere: boolean;
+  readonly hasHeadings: boolean;
   /** The name of a column that must exist. */
   readonly wanted: string | undefined;
   /** The sheet's column for each cell of a row, if the rows omit empty columns. */
@@ -34,10 +34,10 @@ export interface HeadingHints {
  * @param used The columns that have a value.
  * @returns `undefined` if the first full row is data.
  */
-export function headOf(
+export function detectHeadingRow(
   rows: readonly TableRow[],
   used: readonly number[],
-  { isThere, wanted, columns }: HeadingHints,
+  { hasHeadings, wanted, columns }: HeadingHints,
 ): TableRow | undefined {
   const widths = rows.slice(0, SAMPLE_ROWS).map((row) => filledIn(row, used).length);
   const usual = widths.toSorted((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
@@ -51,14 +51,14 @@ export function headOf(
     first !== undefined && (full === undefined || isBetterHeading(first, full, { rows, used, columns })) ? first : full;
   const isHead =
     head !== undefined &&
-    (isThere ||
+    (hasHeadings ||
       head.cells.some((cell) => columnName(cell) === wanted) ||
       (head.cells.some(isName) && !isData(head, rows, used)));
   return isHead ? lastHeadingRow(head, rows) : undefined;
 }
 
 export function columnName(heading: Cell | undefined): string {
-  return spell(heading).replace(/\s+/g, ' ').trim();
+  return cellToText(heading).replace(/\s+/g, ' ').trim();
 }
 
 /**
@@ -69,7 +69,7 @@ function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly
   const from = rows.indexOf(head);
   const [number, next, ...others] = rows
     .slice(from, from + SAMPLE_ROWS)
-    .map(({ cells }) => /^\d+$/.exec(spell(cells[first]).trim())?.[0]);
+    .map(({ cells }) => /^\d+$/.exec(cellToText(cells[first]).trim())?.[0]);
   return (
     number !== undefined && next !== undefined && Number(next) === Number(number) + 1 && !others.includes(undefined)
   );
@@ -100,7 +100,7 @@ function isBetterHeading(
   }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>,
 ): boolean {
   const isAllNames = ({ cells }: TableRow): boolean =>
-    cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(spell(cell))));
+    cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(cellToText(cell))));
   if (isAllNames(full) && !isAllNames(first)) return false;
   if (isAllNames(first) && !isAllNames(full) && isBlock(first, used, columns)) return true;
   return (

@@ -3,18 +3,18 @@
  * change is not overwritten: the record gets two versions instead.
  */
 import { ApiError, errorBody } from '../contract/api-error.ts';
-import { Away } from '../engine/away.ts';
+import { OfflineDevices } from '../engine/away.ts';
 import type { RestoredKey, SheetReport } from '../contract/index.ts';
-import { givingWay } from '../engine/backoff.ts';
+import { createYielder } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
-import { Reach } from '../engine/offline-fallback.ts';
-import { isOfDeleted, ownChanges } from './later-changes.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
+import { matchesDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
-import { calledAsIn, changedRecord, datedAsIn, newRecord } from './record-row.ts';
+import { withFieldNamesOf, changedRecord, withDayOrderOf, newRecord } from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
-import { ROWS_TOLD_MAX } from './sheet.ts';
+import { REPORTED_ROWS_MAX } from './sheet.ts';
 import type { Column } from './table.ts';
 import { t } from '../shared/messages/sheets.ts';
 
@@ -55,9 +55,9 @@ export async function importTable(
   const counts: Counts = { written: 0, unchanged: 0, later: 0 };
   const failures: Failure[] = [];
   const rows = keyed.rows.values();
-  const giveWay = givingWay();
-  const away = new Away();
-  const reach = new Reach(engine, isHereEnough);
+  const giveWay = createYielder();
+  const away = new OfflineDevices();
+  const reach = new BulkAccess(engine, isHereEnough);
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const work = async (): Promise<void> => {
@@ -88,7 +88,7 @@ export async function importTable(
     kind,
     ...(isEitherDate === true && { isEitherDate }),
   }));
-  const reported = failures.sort((a, b) => a.row - b.row).slice(0, ROWS_TOLD_MAX);
+  const reported = failures.sort((a, b) => a.row - b.row).slice(0, REPORTED_ROWS_MAX);
   const { later, ...done } = counts;
   return {
     dryRun,
@@ -107,7 +107,7 @@ export async function importTable(
  * earlier import.
  */
 async function adjustToExisting(
-  reach: Reach,
+  reach: BulkAccess,
   { columns, rows }: KeyedTable,
   bucket: string,
 ): Promise<readonly Column[]> {
@@ -123,7 +123,7 @@ async function adjustToExisting(
     if (named === undefined) return adjusted;
     const [stored] = named.read.siblings;
     const text = stored?.value === undefined ? '' : encodeValue(stored.value).value;
-    adjusted = datedAsIn(text, calledAsIn(text, adjusted), cells);
+    adjusted = withDayOrderOf(text, withFieldNamesOf(text, adjusted), cells);
   }
   return adjusted;
 }
@@ -156,7 +156,7 @@ function columnsFor(
 }
 
 async function importRow(
-  reach: Reach,
+  reach: BulkAccess,
   table: KeyedTable,
   row: KeyedRow,
   {
@@ -165,7 +165,7 @@ async function importRow(
     keepsLater,
     away,
     onWritten,
-  }: Pick<ImportOptions, 'bucket' | 'dryRun' | 'keepsLater' | 'onWritten'> & { readonly away: Away },
+  }: Pick<ImportOptions, 'bucket' | 'dryRun' | 'keepsLater' | 'onWritten'> & { readonly away: OfflineDevices },
 ): Promise<Imported> {
   const { cells, isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
@@ -181,7 +181,7 @@ async function importRow(
   const { stored, before } = storedVersion(key, siblings);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
-  if (isDeleted && keepsLater && (await isOfDeleted(reach, { bucket, key }, columns, cells)))
+  if (isDeleted && keepsLater && (await matchesDeleted(reach, { bucket, key }, columns, cells)))
     return { is: 'unchanged', isLater: true };
   const all = { own: columns, isLater: false };
   const { own, isLater } =

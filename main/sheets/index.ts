@@ -7,8 +7,8 @@ import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
-import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './normalized-names.ts';
-import { ROWS_TOLD_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
+import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
+import { REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import { readTable, type Column, type Table, type TableOptions } from './table.ts';
 import { totalRow } from './total-row.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
@@ -87,7 +87,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
       },
       source,
     );
-  const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, {
+  const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
     ...request,
     onColumns,
   });
@@ -101,7 +101,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
       warnings: warnings.warnings.map(({ row, code, message }) => ({ row, code, message })),
     }),
     ...fileNotes(sheet, table.above, total),
-    ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }),
+    ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
 }
 
@@ -114,10 +114,10 @@ function findNormalizedNames(
   table: KeyedTable,
   engine: Engine,
   { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport,
-): Promise<readonly Respelled[]> {
+): Promise<readonly NormalizedName[]> {
   if (dryRun || findsRespelled === true)
-    return respelledNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
-  return findsRespelled === false ? Promise.resolve([]) : respelledByTheWay(engine, table, bucket);
+    return normalizedNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
+  return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
 }
 
 function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
@@ -137,7 +137,7 @@ function fileNotes(
 ): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
   const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
   const leftOut = {
-    ...(above.length > 0 && { above: above.slice(0, ROWS_TOLD_MAX) }),
+    ...(above.length > 0 && { above: above.slice(0, REPORTED_ROWS_MAX) }),
     ...(total !== undefined && { totalRow: total }),
     ...(sheets.length > 0 && { sheets }),
     ...(links !== undefined && { links }),
@@ -145,7 +145,7 @@ function fileNotes(
   };
   return {
     ...encoding,
-    ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, ROWS_TOLD_MAX) }),
+    ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, REPORTED_ROWS_MAX) }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
 }
@@ -161,7 +161,7 @@ function failDamagedRows(table: KeyedTable): KeyedTable {
 function warningsOf({ isTyped, strayQuotes = [] }: Sheet, table: Table): Pick<SheetReport, 'warnings' | 'warned'> {
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
   const all = [...quotes, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
-  return { warnings: all.slice(0, ROWS_TOLD_MAX), warned: all.length };
+  return { warnings: all.slice(0, REPORTED_ROWS_MAX), warned: all.length };
 }
 
 /** An unquoted separator in a value shifts the rest of its row to the right. */

@@ -10,10 +10,10 @@
  *
  * Deliberately restoring an old value in the file looks the same, so the window shows how many records are affected.
  */
-import type { Reach } from '../engine/offline-fallback.ts';
+import type { BulkAccess } from '../engine/offline-fallback.ts';
 import type { KeyName } from '../contract/index.ts';
 import { encodeValue } from '../formats/values.ts';
-import { differing } from './record-row.ts';
+import { differingColumns } from './record-row.ts';
 import type { Cell } from '../shared/fields/cell.ts';
 import type { Column } from './table.ts';
 
@@ -22,19 +22,19 @@ import type { Column } from './table.ts';
  * which are not written.
  */
 export async function ownChanges(
-  reach: Pick<Reach, 'history'>,
+  reach: Pick<BulkAccess, 'history'>,
   name: KeyName,
   text: string,
   columns: readonly Column[],
   cells: readonly Cell[],
 ): Promise<{ readonly own: readonly Column[]; readonly isLater: boolean }> {
-  const now = differing(text, columns, cells) ?? [];
+  const now = differingColumns(text, columns, cells) ?? [];
   if (now.length === 0) return { own: now, isLater: false };
   const { versions } = await reach.history(name);
   let changes = now;
   for (const { value } of versions) {
     const earlier = value && encodeValue(value);
-    const then = earlier?.encoding === 'utf8' ? differing(earlier.value, columns, cells) : undefined;
+    const then = earlier?.encoding === 'utf8' ? differingColumns(earlier.value, columns, cells) : undefined;
     if (then !== undefined && then.length < changes.length) changes = then;
   }
   const own = now.filter((column) => changes.includes(column));
@@ -42,8 +42,8 @@ export async function ownChanges(
 }
 
 /** Whether the row equals an earlier version of a deleted record. */
-export async function isOfDeleted(
-  reach: Pick<Reach, 'history'>,
+export async function matchesDeleted(
+  reach: Pick<BulkAccess, 'history'>,
   name: KeyName,
   columns: readonly Column[],
   cells: readonly Cell[],
@@ -51,6 +51,6 @@ export async function isOfDeleted(
   const { versions } = await reach.history(name);
   return versions.some(({ value }) => {
     const earlier = value && encodeValue(value);
-    return earlier?.encoding === 'utf8' && differing(earlier.value, columns, cells)?.length === 0;
+    return earlier?.encoding === 'utf8' && differingColumns(earlier.value, columns, cells)?.length === 0;
   });
 }

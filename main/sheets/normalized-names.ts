@@ -7,12 +7,12 @@
  */
 import { everyKey } from '../engine/every-key.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { givingWay } from '../engine/backoff.ts';
+import { createYielder } from '../engine/backoff.ts';
 import type { SheetReport } from '../contract/sheet-report.ts';
 import type { Engine } from '../engine/engine.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
-import { spell } from '../shared/fields/cell.ts';
+import { cellToText } from '../shared/fields/cell.ts';
 import { t } from '../shared/messages/sheets.ts';
 import type { PhraseValue } from '../contract/phrase.ts';
 
@@ -23,7 +23,7 @@ const NAMES_MAX = NAMES_LISTED_MAX + 1;
 const SCANNED_KEYS_PER_ROW = 10;
 const SCANNED_KEYS_MIN = 5_000;
 
-export type Respelled = NonNullable<SheetReport['respelled']>[number];
+export type NormalizedName = NonNullable<SheetReport['respelled']>[number];
 
 interface ScanOptions {
   readonly bucket: string;
@@ -33,13 +33,13 @@ interface ScanOptions {
 }
 
 /** Finds the rows that may match records with other keys. It lists the bucket only if a name could be reformatted. */
-export async function respelledNames(
+export async function normalizedNames(
   engine: Engine,
   { rows }: KeyedTable,
   { bucket, acceptsStale, scannedKeysMax = Number.POSITIVE_INFINITY }: ScanOptions,
-): Promise<readonly Respelled[]> {
+): Promise<readonly NormalizedName[]> {
   const candidates: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   for (const row of rows) {
     await giveWay();
     const readings = row.namedBy === undefined ? [] : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
@@ -53,7 +53,7 @@ export async function respelledNames(
     bucket,
     withDeleted: false,
     acceptsStale,
-    mustHearAll: false,
+    requiresAllOwners: false,
     read: () => Promise.resolve(),
   })) {
     existing.add(key);
@@ -72,13 +72,13 @@ export async function respelledNames(
  * Finds the same rows, but only for the report. The search is bounded, so that a small import into a large bucket does
  * not wait for a full listing.
  */
-export async function respelledByTheWay(
+export async function normalizedNamesForReport(
   engine: Engine,
   table: KeyedTable,
   bucket: string,
-): Promise<readonly Respelled[]> {
+): Promise<readonly NormalizedName[]> {
   const scannedKeysMax = Math.max(SCANNED_KEYS_MIN, SCANNED_KEYS_PER_ROW * table.rows.length);
-  return respelledNames(engine, table, { bucket, acceptsStale: true, scannedKeysMax }).catch(() => []);
+  return normalizedNames(engine, table, { bucket, acceptsStale: true, scannedKeysMax }).catch(() => []);
 }
 
 /** Caps each list, because thousands of article numbers may round to the same value. */
@@ -92,7 +92,7 @@ function addTo(others: Map<string, string[]>, reading: string, key: string): voi
  * Gives each matched row its record's key. A row fails if it matches several records, or shares its match with another
  * row.
  */
-export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[]): KeyedTable {
+export function withMatchedKeys(table: KeyedTable, respelled: readonly NormalizedName[]): KeyedTable {
   const found = new Map(respelled.map((one) => [one.row, one.keys]));
   const rowsOf = new Map<string, number>();
   for (const { keys } of respelled) for (const key of keys) rowsOf.set(key, (rowsOf.get(key) ?? 0) + 1);
@@ -115,5 +115,5 @@ function ambiguousName(name: string, keys: readonly string[]): ApiError {
 }
 
 function nameIn({ cells, namedBy }: KeyedRow): string {
-  return spell(cells[namedBy?.index ?? 0]).trim();
+  return cellToText(cells[namedBy?.index ?? 0]).trim();
 }

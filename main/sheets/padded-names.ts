@@ -8,8 +8,8 @@
  *                               neither           0007, a new record
  */
 import type { ReadOutcome } from '../../p2p/index.ts';
-import { madeName, type KeyedRow, type KeyedTable } from './row-keys.ts';
-import { spell } from '../shared/fields/cell.ts';
+import { keyFromText, type KeyedRow, type KeyedTable } from './row-keys.ts';
+import { cellToText } from '../shared/fields/cell.ts';
 
 /** Adds the unpadded key to each row, unless another row already uses that key. */
 export function withPlainKeys(table: KeyedTable): KeyedTable {
@@ -20,7 +20,7 @@ export function withPlainKeys(table: KeyedTable): KeyedTable {
     const plain = namedBy && unpadded?.get(namedBy.index);
     if (typeof key !== 'string' || plain === undefined) return row;
     // Keeps the suffix of a numbered duplicate, such as " (2)".
-    const plainKey = plain + key.slice(madeName(spell(cells[namedBy?.index ?? 0])).length);
+    const plainKey = plain + key.slice(keyFromText(cellToText(cells[namedBy?.index ?? 0])).length);
     if (taken.has(plainKey)) return row;
     taken.add(plainKey);
     return { ...row, plainKey };

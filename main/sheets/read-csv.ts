@@ -1,10 +1,10 @@
 /** Reads CSV and TSV, whether typed by hand or saved by Excel, LibreOffice or Google Sheets. */
 import { ApiError } from '../contract/api-error.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
-import { givingWay } from '../engine/backoff.ts';
+import { createYielder } from '../engine/backoff.ts';
 import { csvRows, LINE_END } from './csv-rows.ts';
-import { unguarded } from './guard.ts';
-import { drawnRows } from './ascii-table.ts';
+import { unescapeFormula } from './formula-escape.ts';
+import { asciiTableRows } from './ascii-table.ts';
 import type { Sheet, TableRow } from './sheet.ts';
 import { t } from '../shared/messages/sheets.ts';
 
@@ -44,16 +44,16 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const { charset, isGuess } = reading;
   const encoding = charset === 'utf-8' ? { hasInvalidBytes: isGuess } : { encoding: { charset, isGuess } };
   const named = declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
-  const drawn = named === undefined ? drawnRows(text) : undefined;
+  const drawn = named === undefined ? asciiTableRows(text) : undefined;
   if (drawn !== undefined)
     return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...encoding };
   const separator = named ?? separatorOf(text);
   const rows: TableRow[] = [];
   const strayQuotes: number[] = [];
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   for (const { cells, hasStrayQuote } of csvRows(text, separator, isSpaced(text, separator))) {
     await giveWay();
-    rows.push({ number: rows.length + 1, cells: cells.map(unguarded) });
+    rows.push({ number: rows.length + 1, cells: cells.map(unescapeFormula) });
     if (hasStrayQuote) strayQuotes.push(rows.length);
   }
   return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...encoding };

@@ -2,15 +2,21 @@
  * Converts between table rows and records. An import changes only the fields whose cells differ in meaning. An
  * equivalent value keeps its type and spelling.
  */
-import { hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../shared/merge/amounts.ts';
+import {
+  hasSameDigits,
+  couldBeDisplayedAs,
+  couldBeWrittenAs,
+  readingsOf,
+  type Amount,
+} from '../shared/merge/amounts.ts';
 import { appendMembers, insertMember, replaceAll, type Edit } from '../shared/merge/json-edit.ts';
 import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../shared/merge/json-source.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { booleanOf } from '../shared/fields/spellings.ts';
-import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
-import { isFault } from './sheet.ts';
+import { isEmpty, cellToText, type Cell } from '../shared/fields/cell.ts';
+import { isFormulaError } from './sheet.ts';
 import type { Column } from './table.ts';
-import { momentsIn, saysText } from './text-readings.ts';
+import { timestampsIn, matchesText } from './text-readings.ts';
 import { columnKindNamed, kindOf } from '../shared/fields/kinds.ts';
 import { valueOfNode } from '../shared/fields/record.ts';
 import { t } from '../shared/messages/sheets.ts';
@@ -37,7 +43,7 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
     const stored = valueIn(members, column);
     const cell = cells[column.index];
     if (isEquivalent(stored, text, cell, column)) continue;
-    if (stored !== undefined && isFault(cell))
+    if (stored !== undefined && isFormulaError(cell))
       throw new ApiError('BAD_REQUEST', t.phrase('formulaError', { column: column.name, error: cell.trim() }));
     if (stored === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
     else replaced.push({ from: stored.from, to: stored.to, written: writtenLike(stored, cell, column) });
@@ -52,7 +58,7 @@ function valueIn(members: ReadonlyMap<string, SourceNode>, { heading, name }: Co
 }
 
 /** Uses the trimmed heading as the field name wherever this record does. */
-export function calledAsIn(text: string, columns: readonly Column[]): readonly Column[] {
+export function withFieldNamesOf(text: string, columns: readonly Column[]): readonly Column[] {
   const object = recordIn(text);
   const members = object && membersOf(object);
   return columns.map((column) =>
@@ -63,14 +69,14 @@ export function calledAsIn(text: string, columns: readonly Column[]): readonly C
 }
 
 /** Infers the order of day and month from a record: if it has 2 March, then 3/2/2026 is month-first. */
-export function datedAsIn(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
+export function withDayOrderOf(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
   const object = recordIn(text);
   const members = object && membersOf(object);
   return columns.map((column) => {
     const stored = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
     if (stored?.kind !== 'string') return column;
     const [dayOrder, other] = DAY_ORDERS.filter((order) =>
-      saysText(cells[column.index], { ...column, dayOrder: order }, stored.text),
+      matchesText(cells[column.index], { ...column, dayOrder: order }, stored.text),
     );
     if (dayOrder === undefined || other !== undefined) return column;
     const { hasEitherDates: _, isEitherDate, ...rest } = column;
@@ -95,7 +101,7 @@ function membersOf({ parts }: SourceObject): ReadonlyMap<string, SourceNode> {
 }
 
 /** The columns in which the row differs from the record, or `undefined` if `text` is not a record. */
-export function differing(
+export function differingColumns(
   text: string,
   columns: readonly Column[],
   cells: readonly Cell[],
@@ -122,14 +128,14 @@ export function cellOf(node: SourceNode, source: string): Cell {
 
 function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
   const stored = node === undefined ? null : cellOf(node, text);
-  if (isEmpty(cell)) return spell(stored) === spell(cell) || isEmpty(stored);
-  if (spell(stored) === spell(cell)) return true;
+  if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
+  if (cellToText(stored) === cellToText(cell)) return true;
   if (node === undefined) return false;
-  const cellText = spell(cell).trim();
+  const cellText = cellToText(cell).trim();
   if (node.kind === 'boolean') return booleanOf(cellText) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   if (node.kind !== 'string') return false;
-  if (valueOf(cell, column) === node.text || saysText(cell, column, node.text)) return true;
+  if (valueOf(cell, column) === node.text || matchesText(cell, column, node.text)) return true;
   // Text in a workbook is literal, except for a number that was too long to be read as a double.
   const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(cellText)) > Number.MAX_SAFE_INTEGER;
   return isNumber && isReformatted(node.text, cell, column);
@@ -141,8 +147,8 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
  */
 function isNumberShown(number: number, cell: Cell | undefined, { decimalMark, isFormatted }: Column): boolean {
   if (typeof cell === 'number') return hasSameDigits(cell, number);
-  return readingsOf(spell(cell).trim(), decimalMark).some((amount) =>
-    (isFormatted || amount.isFormatted ? isShownSo : isSpelledSo)(amount, number),
+  return readingsOf(cellToText(cell).trim(), decimalMark).some((amount) =>
+    (isFormatted || amount.isFormatted ? couldBeDisplayedAs : couldBeWrittenAs)(amount, number),
   );
 }
 
@@ -155,7 +161,7 @@ const DIGITS = /^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i;
  * 20-digit number ends in five zeros. That is not an edit, so the record must keep its text.
  */
 function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Column): boolean {
-  const cellText = spell(cell).trim();
+  const cellText = cellToText(cell).trim();
   if (!DIGITS.test(text) || !DIGITS.test(cellText)) return false;
   // Spreadsheets only remove zeros, so an added zero is an edit: 1.10 does not match 1.1.
   const isPadded = ({ decimals }: Amount): boolean =>
@@ -163,7 +169,7 @@ function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Co
   const isSame = (number: number): boolean =>
     typeof cell === 'number'
       ? hasSameDigits(cell, number)
-      : readingsOf(cellText, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number));
+      : readingsOf(cellText, decimalMark).some((amount) => !isPadded(amount) && couldBeWrittenAs(amount, number));
   // The stored text may use either decimal mark, regardless of this file's.
   return readingsOf(text.replace(/[.,]$/, ''), undefined).some(({ value }) => isSame(value));
 }
@@ -175,7 +181,7 @@ function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Co
 function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
   if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
-  const text = spell(cell).trim();
+  const text = cellToText(cell).trim();
   if (text === '' || 'fault' in parseSource(text))
     throw new ApiError('BAD_REQUEST', t.phrase('cellNotJson', { column: column.name }));
   return text;
@@ -193,7 +199,8 @@ function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Va
  * @throws ApiError if the order of day and month is ambiguous.
  */
 function timestampLike(stored: string, cell: string, column: Column): string | undefined {
-  const [timestamp, other] = column.isTyped || !TIMESTAMP.test(stored) ? [] : momentsIn(cell.trim(), column.dayOrder);
+  const [timestamp, other] =
+    column.isTyped || !TIMESTAMP.test(stored) ? [] : timestampsIn(cell.trim(), column.dayOrder);
   if (timestamp !== undefined && other !== undefined && column.hasEitherDates === true) {
     throw new ApiError(
       'BAD_REQUEST',
@@ -216,7 +223,7 @@ function numberLike(stored: number, cell: string, column: Column): string {
   if (Number.isInteger(stored) && !Number.isSafeInteger(stored) && WHOLE_NUMBER.test(text)) return text;
   const either = readingsOf(text, undefined);
   // The column's decimal mark may be wrong if one of the two readings equals the stored number.
-  const isDoubtful = either.length > 1 && either.some((amount) => isShownSo(amount, stored));
+  const isDoubtful = either.length > 1 && either.some((amount) => couldBeDisplayedAs(amount, stored));
   const [amount, other] = isDoubtful ? either : readingsOf(text, column.decimalMark);
   const isCut = amount?.isExact === false && EXPONENT.test(text);
   if (amount !== undefined && (other !== undefined || isCut)) {
@@ -232,7 +239,7 @@ function numberLike(stored: number, cell: string, column: Column): string {
 
 /** A cell that does not fit the column's kind is stored as text. */
 function valueOf(cell: Cell | undefined, column: Column): Value {
-  const text = spell(cell);
+  const text = cellToText(cell);
   if (isEmpty(cell)) return column.kind === 'text' ? text : null;
   return columnKindNamed(column.kind).fromCell(cell ?? null, text.trim(), column) ?? text;
 }

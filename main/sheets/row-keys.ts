@@ -5,7 +5,7 @@
 import { KEY_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { toKey } from '../formats/names.ts';
-import { isEmpty, spell } from '../shared/fields/cell.ts';
+import { isEmpty, cellToText } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 import { t } from '../shared/messages/sheets.ts';
@@ -79,7 +79,7 @@ function asExported(column: Column): Column {
 }
 
 function givenKey(row: TableRow, column: Column, isExact: boolean): string {
-  const text = spell(row.cells[column.index]);
+  const text = cellToText(row.cells[column.index]);
   if (isEmpty(text)) throw new ApiError('BAD_REQUEST', t.phrase('keyMissing', { column: column.name }));
   return toKey(isExact ? text : text.trim());
 }
@@ -89,7 +89,9 @@ function deriveKeys({ columns, rows }: Table): readonly KeyedRow[] {
   const naming = rows.map(({ cells, repeated = [] }) =>
     columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
   );
-  const names = rows.map(({ cells, number }, at) => madeName(spell(cells[naming[at]?.index ?? 0])) || `Row ${number}`);
+  const names = rows.map(
+    ({ cells, number }, at) => keyFromText(cellToText(cells[naming[at]?.index ?? 0])) || `Row ${number}`,
+  );
   const [once, repeated] = [new Set<string>(), new Set<string>()];
   for (const name of names) (once.has(name) ? repeated : once).add(name);
   const used = new Set<string>();
@@ -116,7 +118,7 @@ function numbered(name: string, count: number): string {
 }
 
 /** Turns a cell's text into a key. */
-export function madeName(text: string): string {
+export function keyFromText(text: string): string {
   return truncate(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
 }
 

@@ -1,7 +1,7 @@
 /** Spreadsheet imports and exports for the window, transferred in parts that report progress. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
-import { spell } from '../shared/fields/cell.ts';
+import { cellToText } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import type { ExportPart, Params, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
 import { beginBucket } from '../records/everywhere.ts';
@@ -120,7 +120,7 @@ export class SheetImportTransfer implements Transfer {
 function examplesIn(rows: readonly TableRow[], index: number): readonly string[] {
   const examples: string[] = [];
   for (const { cells } of rows) {
-    const text = spell(cells[index]).trim();
+    const text = cellToText(cells[index]).trim();
     if (text !== '' && !examples.includes(text)) examples.push(text.slice(0, EXAMPLE_CHARS_MAX));
     if (examples.length === EXAMPLES_MAX) break;
   }

@@ -3,7 +3,7 @@ import type { TextReading } from '../contract/index.ts';
 import { CalendarDate, type Cell } from '../shared/fields/cell.ts';
 
 /** The maximum length of each list of rows in a report. */
-export const ROWS_TOLD_MAX = 100;
+export const REPORTED_ROWS_MAX = 100;
 
 /** A table to export, with the heading row first. It can be iterated more than once. */
 export type Rows = Iterable<readonly Cell[]>;
@@ -45,7 +45,7 @@ export interface TableRow {
 const FORMULA_ERROR =
   /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
 
-export const isFault = (cell: Cell | undefined): cell is string =>
+export const isFormulaError = (cell: Cell | undefined): cell is string =>
   typeof cell === 'string' && FORMULA_ERROR.test(cell.trim());
 
 /** The letters of a zero-based column: A to Z, then AA and so on. */

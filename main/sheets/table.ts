@@ -4,11 +4,11 @@
  */
 import { decimalMarkIn, haveFormat } from '../shared/merge/amounts.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { givingWay } from '../engine/backoff.ts';
-import { columnName, headOf, rowsAbove } from './heading.ts';
+import { createYielder } from '../engine/backoff.ts';
+import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
 import { dateOf, orderOf, withoutTime, type DayOrder } from '../shared/fields/spellings.ts';
-import { isEmpty, spell } from '../shared/fields/cell.ts';
-import { columnLetters, isFault, type Sheet, type TableRow } from './sheet.ts';
+import { isEmpty, cellToText } from '../shared/fields/cell.ts';
+import { columnLetters, isFormulaError, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../shared/fields/kind.ts';
 import { COLUMN_KINDS, columnKindNamed, type ColumnKindName } from '../shared/fields/kinds.ts';
 import { t } from '../shared/messages/sheets.ts';
@@ -68,10 +68,10 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
     used.map((index) => columnName(head?.cells[index])),
     used.map((index) => columnLetters(sheet.columns?.[index] ?? index)),
   );
-  const headings = used.map((index) => spell(head?.cells[index]));
+  const headings = used.map((index) => cellToText(head?.cells[index]));
   const [once, repeated] = [new Set<string>(), new Set<string>()];
   for (const heading of headings) (once.has(heading) ? repeated : once).add(heading);
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   const columns: Column[] = [];
   for (const [at, index] of used.entries()) {
     await giveWay();
@@ -95,7 +95,11 @@ async function headingRow(
   if (headerRow === undefined)
     return hasHeadings === false
       ? undefined
-      : headOf(rows, await usedColumns(rows), { isThere: hasHeadings === true, wanted: keyColumn, columns });
+      : detectHeadingRow(rows, await usedColumns(rows), {
+          hasHeadings: hasHeadings === true,
+          wanted: keyColumn,
+          columns,
+        });
   if (headerRow === 0) return undefined;
   const head = rows.find(({ number }) => number === headerRow);
   if (head !== undefined) return head;
@@ -108,7 +112,7 @@ async function headingRow(
 
 async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]> {
   const used = new Set<number>();
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   for (const { cells } of rows) {
     await giveWay();
     for (const [index, cell] of cells.entries()) if (!isEmpty(cell)) used.add(index);
@@ -138,8 +142,8 @@ function detectFormat(
   choice: ColumnChoice = {},
 ): ColumnFormat {
   // Formula errors do not count for detection.
-  const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFault(cell));
-  const texts = cells.map((cell) => spell(cell).trim());
+  const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFormulaError(cell));
+  const texts = cells.map((cell) => cellToText(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
   const decimalMark = decimalMarkIn(spelled);
   const dayOrder = choice.dayOrder ?? orderOf(texts);

@@ -14,8 +14,8 @@
  * A "reading" is one such interpretation, as a canonical string.
  */
 import { numberOf, readingsOf } from '../shared/merge/amounts.ts';
-import { CalendarDate, spell, type Cell } from '../shared/fields/cell.ts';
-import { booleanOf, dateOf, dayAndMonth, withWholeYear, type DayOrder } from '../shared/fields/spellings.ts';
+import { CalendarDate, cellToText, type Cell } from '../shared/fields/cell.ts';
+import { booleanOf, dateOf, dayAndMonth, withFullYear, type DayOrder } from '../shared/fields/spellings.ts';
 
 const NUMBER = /^[-+]?[\d.,]+(?:e[-+]?\d+)?$/i;
 /** A number with an exponent, or with zeros in place of the digits that a spreadsheet drops. */
@@ -37,7 +37,7 @@ interface ColumnFormat {
 }
 
 /** Whether every reading of the cell is also a reading of the text. */
-export function saysText(cell: Cell | undefined, column: ColumnFormat, text: string): boolean {
+export function matchesText(cell: Cell | undefined, column: ColumnFormat, text: string): boolean {
   const cellReadings = readingsOfCell(cell, column);
   const readings = cellReadings.length === 0 ? [] : readingsOfText(text);
   return cellReadings.length > 0 && cellReadings.every((reading) => readings.includes(reading));
@@ -51,7 +51,7 @@ export function readingsOfText(text: string): readonly string[] {
     first === undefined || second === undefined
       ? [dayAndMonth(text)]
       : [`${Number(first)}.${Number(second)}`, `${Number(second)}.${Number(first)}`];
-  const [timestamp, other] = momentsIn(text);
+  const [timestamp, other] = timestampsIn(text);
   const timestamps =
     timestamp === undefined || other !== undefined
       ? []
@@ -65,16 +65,16 @@ export function readingsOfText(text: string): readonly string[] {
  * The readings of a cell that a spreadsheet saved. Empty for text that it would never produce, such as `007` or `1.10`.
  */
 export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: ColumnFormat): readonly string[] {
-  const text = spell(cell).trim();
+  const text = cellToText(cell).trim();
   if (typeof cell === 'number') return [plain(cell)];
-  if (cell instanceof CalendarDate) return momentsIn(text).map(withSeconds);
+  if (cell instanceof CalendarDate) return timestampsIn(text).map(withSeconds);
   const shortened = SHORTENED.test(text) ? Number(text.replace(',', '.')) : undefined;
   if (shortened !== undefined) return [isLong(shortened) ? long(shortened) : plain(shortened)];
   if (isTyped) return [];
   const number = numberOf(text, '.') ?? numberOf(text, ',');
   if (number !== undefined) return [plain(number)];
-  const timestamps = momentsIn(text, dayOrder).map((timestamp) =>
-    withSeconds(timestamp).slice(withWholeYear(text) === text ? 0 : CENTURY),
+  const timestamps = timestampsIn(text, dayOrder).map((timestamp) =>
+    withSeconds(timestamp).slice(withFullYear(text) === text ? 0 : CENTURY),
   );
   return distinct([...timestamps, dayAndMonth(text), timeIn(text), booleanIn(text)]);
 }
@@ -86,10 +86,10 @@ const CENTURY = 2;
  * Parses a date or a timestamp into `2026-03-02` or `2026-03-02 09:15`. Returns two results if the order of day and
  * month is ambiguous.
  */
-export function momentsIn(text: string, order?: DayOrder): readonly string[] {
+export function timestampsIn(text: string, order?: DayOrder): readonly string[] {
   const [, date = text, time] = TIMESTAMP.exec(text) ?? [];
   const orders = order === undefined ? (['day-first', 'month-first'] as const) : [order];
-  const days = distinct(orders.map((each) => dateOf(withWholeYear(date), each)));
+  const days = distinct(orders.map((each) => dateOf(withFullYear(date), each)));
   return time === undefined ? days : days.map((day) => `${day} ${time.replace(/^\d:/, '0$&')}`);
 }
 

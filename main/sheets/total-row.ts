@@ -1,6 +1,6 @@
 /** Detects a final row that sums the rows above it, so that it is not imported as a record. */
 import { readAmount, type DecimalMark } from '../shared/merge/amounts.ts';
-import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
+import { isEmpty, cellToText, type Cell } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
 
@@ -8,7 +8,7 @@ import type { Table } from './table.ts';
 const LABEL = /^(?:grand |gesamt)?(?:total|totals|sum|summe|gesamt|insgesamt|somme)(?: général)?\s*:?$/i;
 const ROWS_MIN = 2;
 
-export function saysTotal(cell: Cell | undefined): boolean {
+export function isTotalLabel(cell: Cell | undefined): boolean {
   return typeof cell === 'string' && LABEL.test(cell.trim());
 }
 
@@ -18,10 +18,10 @@ export function saysTotal(cell: Cell | undefined): boolean {
  */
 export function totalRow({ columns, rows }: Table): TableRow | undefined {
   const last = rows.at(-1);
-  if (last === undefined || rows.length <= ROWS_MIN || !last.cells.some(saysTotal)) return undefined;
+  if (last === undefined || rows.length <= ROWS_MIN || !last.cells.some(isTotalLabel)) return undefined;
   const addsUp = (index: number, mark: DecimalMark): boolean => {
     const valueOf = (cell: Cell | undefined): number | undefined =>
-      typeof cell === 'number' ? cell : isEmpty(cell) ? undefined : readAmount(spell(cell).trim(), mark)?.value;
+      typeof cell === 'number' ? cell : isEmpty(cell) ? undefined : readAmount(cellToText(cell).trim(), mark)?.value;
     const total = valueOf(last.cells[index]);
     if (total === undefined || total === 0) return false;
     const sum = rows.slice(0, -1).reduce((subtotal, { cells }) => subtotal + (valueOf(cells[index]) ?? 0), 0);

@@ -3,7 +3,7 @@ import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { ApiError } from '../contract/api-error.ts';
 import type { ApiErrorBody } from '../contract/error-code.ts';
-import { givingWay } from '../engine/backoff.ts';
+import { createYielder } from '../engine/backoff.ts';
 import { revived, type Sheet, type TableRow } from './sheet.ts';
 import { t } from '../shared/messages/sheets.ts';
 
@@ -41,7 +41,7 @@ export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_M
   const reply = await running;
   if ('error' in reply) throw new ApiError(reply.error.code, reply.error.phrase ?? reply.error.message);
   const rows: TableRow[] = [];
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   for (let batch = reply.batches.shift(); batch !== undefined; batch = reply.batches.shift()) {
     await giveWay();
     for (const row of deserialize(new Uint8Array(batch)) as readonly TableRow[])

@@ -1,6 +1,6 @@
 /** Writes CSV that Excel, LibreOffice and Google Sheets open correctly. */
-import { guarded } from './guard.ts';
-import { spell, type Cell } from '../shared/fields/cell.ts';
+import { escapeFormula } from './formula-escape.ts';
+import { cellToText, type Cell } from '../shared/fields/cell.ts';
 import type { Rows } from './sheet.ts';
 
 /** Without a byte order mark, Excel decodes the file in the system's code page. */
@@ -13,6 +13,6 @@ export function* writeCsv(rows: Rows): Generator<string, void> {
 }
 
 function csvCell(cell: Cell): string {
-  const text = typeof cell === 'string' ? guarded(cell) : spell(cell);
+  const text = typeof cell === 'string' ? escapeFormula(cell) : cellToText(cell);
   return NEEDS_QUOTES.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

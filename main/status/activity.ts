@@ -6,18 +6,18 @@
  * time share one entry with a count. Every write passes through here, so adding an event takes constant time.
  */
 import type { MemberId, MemberStatus, Notice, TraceEvent } from '../../p2p/index.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import type { ActivityEntry, ActivityFact, ActivityPage } from '../contract/index.ts';
 
 const WRITES_MAX = 300;
-const NEWS_MAX = 300;
+const EVENTS_MAX = 300;
 /** Similar events within this time share an entry. */
 const JOIN_MS = 5 * 60_000;
 /** Listeners are notified at most this often. */
-const NEWS_EVERY_MS = 500;
+const NOTIFY_EVERY_MS = 500;
 const MESSAGE_CHARS_MAX = 500;
 
-const NO_NEWS = [
+const IGNORED_KINDS = [
   'alone-again',
   'caught-up',
   'ring',
@@ -54,7 +54,7 @@ class Recent {
   }
 
   /** Returns the entry with this name if it is recent enough to absorb another event. */
-  young(name: string, nowMs: number): Entry | undefined {
+  recent(name: string, nowMs: number): Entry | undefined {
     const entry = this.#latest.get(name);
     return entry !== undefined && Math.abs(nowMs - entry.atMs) <= JOIN_MS ? entry : undefined;
   }
@@ -98,9 +98,9 @@ function isTrouble(event: TraceEvent): event is Extract<TraceEvent, { readonly k
 export class ActivityLog {
   readonly #wallMs: () => number;
   readonly #writes = new Recent(WRITES_MAX);
-  readonly #news = new Recent(NEWS_MAX);
+  readonly #events = new Recent(EVENTS_MAX);
   readonly #statuses = new Map<MemberId, MemberStatus>();
-  readonly #away = new Set<MemberId>();
+  readonly #offline = new Set<MemberId>();
   readonly #handlers = new Set<() => void>();
   #timer: NodeJS.Timeout | undefined;
   #sinceMs: number;
@@ -115,9 +115,9 @@ export class ActivityLog {
   /** Clears the log when the team changes. */
   reset(): void {
     this.#writes.clear();
-    this.#news.clear();
+    this.#events.clear();
     this.#statuses.clear();
-    this.#away.clear();
+    this.#offline.clear();
     this.#hasBegun = false;
     this.#sinceMs = this.#wallMs();
   }
@@ -130,12 +130,14 @@ export class ActivityLog {
 
   /** @param after Only entries with a later revision are returned. */
   page({ after, limit }: { readonly after: number; readonly limit: number }): ActivityPage {
-    const entries = [...this.#writes.after(after), ...this.#news.after(after)].sort((a, b) => b.revision - a.revision);
+    const entries = [...this.#writes.after(after), ...this.#events.after(after)].sort(
+      (a, b) => b.revision - a.revision,
+    );
     return { since: toIso(this.#sinceMs), latest: this.#revision, entries: entries.slice(0, limit).map(toEntry) };
   }
 
   /** Calls `handler` shortly after new events. Returns a function that unsubscribes. */
-  onNews(handler: () => void): () => void {
+  onChange(handler: () => void): () => void {
     this.#handlers.add(handler);
     return () => void this.#handlers.delete(handler);
   }
@@ -156,7 +158,7 @@ export class ActivityLog {
   }
 
   trace(event: TraceEvent): void {
-    if (isNoNews(event)) return;
+    if (isIgnored(event)) return;
     if (isTrouble(event)) {
       this.#trouble(TROUBLES[event.kind]);
       return;
@@ -187,15 +189,15 @@ export class ActivityLog {
   }
 
   #trouble(message: string): void {
-    this.#add(this.#news, `trouble\0${message}`, () => ({ kind: 'trouble', message }));
+    this.#add(this.#events, `trouble\0${message}`, () => ({ kind: 'trouble', message }));
   }
 
   /** Logs a member going down and coming back, but not a brief suspicion. */
   #liveness(member: MemberId, to: 'alive' | 'suspect' | 'down'): void {
-    if (to === 'suspect' || this.#away.has(member) === (to === 'down')) return;
-    if (to === 'down') this.#away.add(member);
-    else this.#away.delete(member);
-    this.#add(this.#news, `${to}\0${member}`, () => ({ kind: to === 'down' ? 'away' : 'back', member }));
+    if (to === 'suspect' || this.#offline.has(member) === (to === 'down')) return;
+    if (to === 'down') this.#offline.add(member);
+    else this.#offline.delete(member);
+    this.#add(this.#events, `${to}\0${member}`, () => ({ kind: to === 'down' ? 'away' : 'back', member }));
   }
 
   /** Members republish their status on every start and address change, so repeats are ignored. */
@@ -203,22 +205,22 @@ export class ActivityLog {
     if (this.#statuses.get(member) === status) return;
     this.#statuses.set(member, status);
     if (this.#hasBegun)
-      this.#add(this.#news, `status\0${member}\0${status}`, () => ({ kind: 'status', member, status }));
+      this.#add(this.#events, `status\0${member}\0${status}`, () => ({ kind: 'status', member, status }));
   }
 
   #keys(kind: 'hints' | 'repair' | 'transfer', member: MemberId, keys: number): void {
     if (keys > 0)
-      this.#add(this.#news, `${kind}\0${member}`, (before) => ({ kind, member, keys: keys + keysIn(before) }));
+      this.#add(this.#events, `${kind}\0${member}`, (before) => ({ kind, member, keys: keys + keysIn(before) }));
   }
 
   #here(kind: 'dropped' | 'damaged' | 'mended' | 'reaped', keys: number): void {
-    this.#add(this.#news, kind, (before) => ({ kind, keys: keys + keysIn(before) }));
+    this.#add(this.#events, kind, (before) => ({ kind, keys: keys + keysIn(before) }));
   }
 
   #add(recent: Recent, name: string, factAfter: (before: ActivityFact | undefined) => ActivityFact): void {
     const atMs = this.#wallMs();
     this.#revision += 1;
-    const entry: Entry = recent.young(name, atMs) ?? {
+    const entry: Entry = recent.recent(name, atMs) ?? {
       id: this.#revision,
       name,
       sinceMs: atMs,
@@ -232,17 +234,17 @@ export class ActivityLog {
     entry.atMs = atMs;
     entry.revision = this.#revision;
     recent.keep(entry);
-    if (this.#handlers.size > 0) this.#timer ??= setTimeout(() => this.#tell(), NEWS_EVERY_MS).unref();
+    if (this.#handlers.size > 0) this.#timer ??= setTimeout(() => this.#notify(), NOTIFY_EVERY_MS).unref();
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#timer = undefined;
     for (const handler of this.#handlers) handler();
   }
 }
 
-function isNoNews(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: (typeof NO_NEWS)[number] }> {
-  return (NO_NEWS as readonly string[]).includes(event.kind);
+function isIgnored(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: (typeof IGNORED_KINDS)[number] }> {
+  return (IGNORED_KINDS as readonly string[]).includes(event.kind);
 }
 
 function keysIn(fact: ActivityFact | undefined): number {

@@ -2,14 +2,14 @@
 import * as v from 'valibot';
 import { DISK_REFUSES_WRITES } from '../contract/api-error.ts';
 import type { Status } from '../contract/index.ts';
-import { execute } from '../engine/answers.ts';
+import { execute } from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { bucket, integer, KEYS_LIMIT_MAX, noParams, optional, pageLimit } from '../formats/schemas.ts';
 import type { ActivityLog } from './activity.ts';
 import { memberReport, type ReportSource } from './member-report.ts';
 import { statusFrom, type StatusSource } from './status.ts';
 
-export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick<ActivityLog, 'page' | 'onNews'> };
+export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick<ActivityLog, 'page' | 'onChange'> };
 
 // The HTTP bodies leave out phrases, which are for the window only. `JSON.stringify` omits undefined fields.
 export const STATUS_CALLS = defineCalls<StatusHost>()({

@@ -1,6 +1,6 @@
 /** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
 import type { DoctorFacts } from '../contract/doctor-facts.ts';
-import { byGravity, isFine, type Finding } from '../contract/doctor-report.ts';
+import { bySeverity, isFine, type Finding } from '../contract/doctor-report.ts';
 import { t } from '../shared/messages/findings.ts';
 import { plainCount } from '../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
@@ -18,7 +18,7 @@ export function diagnose(facts: DoctorFacts): readonly Finding[] {
   ];
   // During discovery it is too early to report that all is well.
   const isWell = found.every(({ id, severity }) => isFine(severity) && id !== 'looking');
-  return byGravity(isWell ? [...found, allWell(facts)] : found);
+  return bySeverity(isWell ? [...found, allWell(facts)] : found);
 }
 
 function teamFindings(facts: DoctorFacts): readonly Finding[] {

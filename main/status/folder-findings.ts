@@ -1,7 +1,7 @@
 /** Explains why no member responds on a data folder. */
 import { shellWord } from '../formats/shell-word.ts';
 import type { FolderFacts } from '../contract/doctor-facts.ts';
-import { byGravity, type Finding } from '../contract/doctor-report.ts';
+import { bySeverity, type Finding } from '../contract/doctor-report.ts';
 
 /** A store cannot start with less free space than this. */
 const DISK_FULL_BYTES = 16_000_000;
@@ -14,7 +14,7 @@ const HOW_TO_START: Readonly<Record<'nothing' | 'passphrase' | 'keychain', strin
 };
 
 export function folderFindings(facts: FolderFacts): readonly Finding[] {
-  return byGravity([...placeFindings(facts), process(facts)]);
+  return bySeverity([...placeFindings(facts), process(facts)]);
 }
 
 /** Problems with the folder itself or its disk. */

@@ -8,7 +8,7 @@ import type { FolderFacts } from '../contract/doctor-facts.ts';
 import { folderFindings, placeFindings } from './folder-findings.ts';
 import { reportOf, type DoctorReport } from '../contract/doctor-report.ts';
 
-const KNOCK_MS = 2_000;
+const PROBE_MS = 2_000;
 
 export async function folderReport(dataDir: string): Promise<DoctorReport> {
   const facts = await folderFacts(dataDir);
@@ -19,7 +19,7 @@ export async function folderReport(dataDir: string): Promise<DoctorReport> {
  * Explains why a folder could not be used, and adds advice if the folder or its disk shows the cause.
  * @param error A system or LevelDB error. Its innermost cause has the most useful message.
  */
-export async function folderRefusal(dataDir: string, error: unknown): Promise<string> {
+export async function explainFolderError(dataDir: string, error: unknown): Promise<string> {
   const [finding] = placeFindings(await placeFacts(dataDir));
   // A folder that could not be created is always missing, so that finding would not help.
   const help = finding === undefined || finding.id === 'folder-missing' ? [] : [`${finding.title}.`, ...finding.todo];
@@ -35,7 +35,7 @@ async function folderFacts(dataDir: string): Promise<FolderFacts> {
   const lock = join(dataDir, 'store', 'LOCK');
   return {
     ...(await placeFacts(dataDir)),
-    socket: await knock(socketPath(dataDir)),
+    socket: await probeSocket(socketPath(dataDir)),
     ...(await lockState(lock)),
     hasStore: (await codeOf(stat(join(dataDir, 'store', 'CURRENT')))) === undefined,
     keyBy: await keyProtectedBy(dataDir),
@@ -52,7 +52,7 @@ async function folderState(dataDir: string): Promise<FolderFacts['folder']> {
   return refusal === undefined ? 'there' : refusal === 'EROFS' ? 'read-only' : 'denied';
 }
 
-function knock(path: string | undefined): Promise<FolderFacts['socket']> {
+function probeSocket(path: string | undefined): Promise<FolderFacts['socket']> {
   if (path === undefined) return Promise.resolve('too-long');
   return new Promise((resolve) => {
     const socket = connect(path);
@@ -60,7 +60,7 @@ function knock(path: string | undefined): Promise<FolderFacts['socket']> {
       socket.destroy();
       resolve(state);
     };
-    socket.setTimeout(KNOCK_MS, () => settle('silent'));
+    socket.setTimeout(PROBE_MS, () => settle('silent'));
     socket.once('connect', () => settle('silent'));
     socket.once('error', (error) =>
       settle(codeIn(error) === 'ENOENT' ? 'missing' : codeIn(error) === 'EACCES' ? 'denied' : 'nobody'),

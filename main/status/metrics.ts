@@ -58,8 +58,8 @@ export function createMetrics(source: MetricsSource): Metrics {
     registers,
   });
   // Cache the labelled metrics, because looking one up costs more than updating it.
-  const timed = new Known<ReturnType<typeof calls.labels>>();
-  const counted = new Known<ReturnType<typeof events.labels>>();
+  const timed = new LabelCache<ReturnType<typeof calls.labels>>();
+  const counted = new LabelCache<ReturnType<typeof events.labels>>();
   return {
     contentType: registry.contentType,
     async text() {
@@ -102,7 +102,7 @@ async function measureProcess(registry: Registry): Promise<void> {
   for (let turn = 0; turn < FIRST_SAMPLE_TURNS; turn += 1) await sleep(LOOP_SAMPLE_MS);
 }
 
-class Known<T> {
+class LabelCache<T> {
   readonly #all = new Map<string, T>();
 
   of(name: string, make: () => T): T {

@@ -8,7 +8,7 @@ import type { Phrase } from '../contract/phrase.ts';
 import { t } from '../shared/messages/findings.ts';
 import { duration, nameList, permissionAdvice } from '../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
-import { ipOf, isElsewhere, isLoopback, tunnels } from './subnets.ts';
+import { ipOf, isOutsideSubnets, isLoopback, tunnels } from './subnets.ts';
 
 /** Time allowed for discovery after startup. */
 export const SETTLING_MS = 10_000;
@@ -202,7 +202,7 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
 }
 
 function otherNetworks({ facts, missing, severity }: Situation): Finding | [] {
-  const remote = missing.filter(({ addresses }) => isElsewhere(addresses, facts.interfaces));
+  const remote = missing.filter(({ addresses }) => isOutsideSubnets(addresses, facts.interfaces));
   if (remote.length === 0) return [];
   const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
     const ips = addresses.map((address) => ipOf(address) ?? address).slice(0, 3);

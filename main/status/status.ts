@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG, DEFAULT_SETTINGS, totalHintBytes } from '../../p2p/inde
 import type { StoreCounts } from '../../p2p/index.ts';
 import { conflictsShown } from '../records/conflicts-shown.ts';
 import type { Engine } from '../engine/engine.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import type { EngineHost } from '../engine/call.ts';
 import type { Files } from '../files/files.ts';
 import { english, type Text } from '../shared/phrases.ts';

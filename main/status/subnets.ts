@@ -21,7 +21,7 @@ export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[]
 }
 
 /** True if there are routable addresses and none is on a local subnet. */
-export function isElsewhere(addresses: readonly string[], interfaces: readonly InterfaceFact[]): boolean {
+export function isOutsideSubnets(addresses: readonly string[], interfaces: readonly InterfaceFact[]): boolean {
   const ips = addresses
     .map(ipOf)
     .filter((ip) => ip !== undefined && !isLoopback(ip) && !isLinkLocal(ip)) as readonly string[];

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import {
   ADDRESS_BYTES_MAX,
-  DOOR_OPEN_MAX_MS,
+  PAIRING_OPEN_MAX_MS,
   MEMBER_BYTES_MAX,
   PARTITIONS_FOUNDED_MAX,
   TEAM_NAME_BYTES_MAX,
@@ -20,14 +20,14 @@ import type {
   Params,
   TeamInfo,
 } from '../contract/index.ts';
-import { execute, toInviteInfo, toMemberInfo, whoIn } from '../engine/answers.ts';
+import { execute, toInviteInfo, toMemberInfo, whoIn } from '../engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { toDialAddress } from '../formats/dial-address.ts';
-import { answerWords } from '../formats/dial-messages.ts';
+import { dialAnswerText } from '../formats/dial-messages.ts';
 import { flag, hexId, integer, noParams, optional, person, text, timeoutMs, title } from '../formats/schemas.ts';
 import type { Invites } from './invites.ts';
-import type { Newcomer } from './pairing-guest.ts';
-import type { LettingIn } from './pairing-host.ts';
+import type { PairingGuest } from './pairing-guest.ts';
+import type { PairingHost } from './pairing-host.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface TeamHost extends EngineHost {
@@ -45,14 +45,14 @@ export interface TeamHost extends EngineHost {
   /** @throws ApiError `INVITE_INVALID`. */
   readInvite(invite: string): InviteFacts;
   /** @throws ApiError `ALREADY_IN_TEAM`. */
-  newcomer(): Pick<Newcomer, 'look' | 'ask' | 'confirm' | 'stopAsking'>;
+  newcomer(): Pick<PairingGuest, 'poll' | 'ask' | 'confirm' | 'stopAsking'>;
 }
 
 export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 
 export interface TeamServices {
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
-  readonly lettingIn: Pick<LettingIn, 'info' | 'open' | 'close' | 'answer'>;
+  readonly lettingIn: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
   /** The peer addresses that the user entered. */
   keptAddresses(): readonly string[];
   /** @throws ApiError `NO_TEAM`, `OVERLOADED`. */
@@ -66,7 +66,7 @@ const LEAVE_TIMEOUT_MS_DEFAULT = 20_000;
 const INVITE_CHARS_MAX = 4_096;
 const INVITE_EXPIRES_S_DEFAULT = 24 * 3_600;
 const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
-const PAIRING_S_MAX = DOOR_OPEN_MAX_MS / 1_000;
+const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
 const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
 const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
@@ -151,7 +151,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   neighbours: {
     params: noParams,
     http: { method: 'GET', path: '/v1/neighbours', body: withoutPhrase },
-    handle: (host) => host.newcomer().look(),
+    handle: (host) => host.newcomer().poll(),
   },
   askNeighbour: {
     params: v.strictObject({ id: memberId, person: optional(person), confirms: flag }),
@@ -192,7 +192,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     async handle(host, { address }) {
       const dialled = await host.session.dial(address);
       const memberName = dialled.member === null ? null : host.engine()?.nameOf(dialled.member) || null;
-      return { address, ...dialled, memberName, words: answerWords(dialled.outcome) };
+      return { address, ...dialled, memberName, words: dialAnswerText(dialled.outcome) };
     },
   },
   forgetAddress: {

@@ -9,8 +9,8 @@ import { randomBytes } from 'node:crypto';
 import * as v from 'valibot';
 import type { MemberId, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/invite.ts';
-import type { InviteRecord } from '../engine/answers.ts';
+import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
+import type { InviteRecord } from '../engine/outcomes.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface NewInvite {

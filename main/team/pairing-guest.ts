@@ -4,14 +4,14 @@ import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
 import { wordsOf } from '../formats/member-words.ts';
 import { joinAdvicePhrase } from '../formats/dial-messages.ts';
-import type { Asker, Identity, Log, Neighbour, PairingEnd, Parts } from '../engine/engine.ts';
+import type { JoinerNames, Identity, Log, Neighbour, PairingEnd, Parts } from '../engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
 
-export interface NewcomerInit {
+export interface PairingGuestInit {
   readonly parts: Pick<Parts, 'searchNeighbours' | 'askToBeLetIn' | 'readInvite'>;
   readonly identity: () => Identity;
   /** The names of this device and its user. */
-  readonly asker: () => Asker;
+  readonly asker: () => JoinerNames;
   readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
   /** Whether mDNS is enabled. */
   readonly mdns: boolean;
@@ -21,32 +21,32 @@ export interface NewcomerInit {
 }
 
 /** Discovery stops if its results are not polled for this long. */
-const LOOKED_AT_MS = 15_000;
+const DISCOVERY_IDLE_MS = 15_000;
 /**
  * The minimum time for which the words are shown if the client does not confirm them. Otherwise an impostor could
  * accept at once, and the words would vanish before anyone compared them.
  */
 const WORDS_SHOWN_MS = 5_000;
 
-export class Newcomer {
-  readonly #init: NewcomerInit;
+export class PairingGuest {
+  readonly #init: PairingGuestInit;
   #search: ReturnType<Parts['searchNeighbours']> | undefined;
-  #resting: NodeJS.Timeout | undefined;
+  #idleTimer: NodeJS.Timeout | undefined;
   #asked: AskedNeighbour | null = null;
   #stopping = new AbortController();
   #confirmed: () => void = () => undefined;
 
-  constructor(init: NewcomerInit) {
+  constructor(init: PairingGuestInit) {
     this.#init = init;
   }
 
   /** Returns the hosts found so far, and starts or extends discovery. */
-  look(): NeighboursInfo {
+  poll(): NeighboursInfo {
     const { mdns } = this.#init;
     if (mdns) {
       this.#search ??= this.#init.parts.searchNeighbours(this.#init.log);
-      clearTimeout(this.#resting);
-      this.#resting = setTimeout(() => this.rest(), LOOKED_AT_MS).unref();
+      clearTimeout(this.#idleTimer);
+      this.#idleTimer = setTimeout(() => this.stopDiscovery(), DISCOVERY_IDLE_MS).unref();
     }
     const neighbours = (this.#search?.all ?? []).map(toInfo);
     return { isLooking: mdns, neighbours, asked: this.#asked };
@@ -84,7 +84,7 @@ export class Newcomer {
       say('comparing', { words: wordsOf(digest), toConfirm: confirms });
       resolve();
     };
-    this.#comeIn(neighbour, person, {
+    this.#pairAndJoin(neighbour, person, {
       signal,
       onCompare,
       onJoining: () => say('joining'),
@@ -106,7 +106,7 @@ export class Newcomer {
       },
     );
     await words;
-    return this.look();
+    return this.poll();
   }
 
   /** Records that the user confirmed the words. */
@@ -116,29 +116,29 @@ export class Newcomer {
       this.#asked = { ...this.#asked, toConfirm: false };
       this.#confirmed();
     }
-    return this.look();
+    return this.poll();
   }
 
   /** Cancels pairing. The request also disappears from the host's screen. */
   stopAsking(): NeighboursInfo {
     this.#stopping.abort();
     this.#asked = null;
-    return this.look();
+    return this.poll();
   }
 
   /** Stops discovery. */
-  rest(): void {
-    clearTimeout(this.#resting);
+  stopDiscovery(): void {
+    clearTimeout(this.#idleTimer);
     this.#search?.stop();
     this.#search = undefined;
   }
 
   stop(): void {
     this.#stopping.abort();
-    this.rest();
+    this.stopDiscovery();
   }
 
-  async #comeIn(
+  async #pairAndJoin(
     neighbour: Neighbour,
     person: string | null | undefined,
     { signal, onCompare, onJoining, confirmed }: Asking,

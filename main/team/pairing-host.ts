@@ -1,36 +1,36 @@
 /** The admitting side of pairing. It accepts requests for a limited time; the user compares the words and decides. */
-import { Door } from '../../p2p/index.ts';
+import { PairingGate } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
-import { toIso } from '../engine/answers.ts';
+import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { DoorInfo } from '../contract/index.ts';
 import { wordsOf } from '../formats/member-words.ts';
-import type { Asked, Log, Offer, RunningHost } from '../engine/engine.ts';
+import type { PairingPrompt, Log, Offer, RunningHost } from '../engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
 
-export interface LettingInInit {
+export interface PairingHostInit {
   /** @throws ApiError if this device cannot admit members. */
-  readonly host: () => Promise<Pick<RunningHost, 'openDoor'>>;
+  readonly host: () => Promise<Pick<RunningHost, 'acceptPairing'>>;
   readonly offer: () => Offer;
   /** Issues an invite that only `joiner` can use. */
   readonly inviteFor: (joiner: MemberId) => Promise<string>;
   readonly log: Log;
   /** Called when a request arrives or ends, and when pairing opens or closes. */
-  readonly onNews: () => void;
+  readonly onChange: () => void;
 }
 
 interface Pending {
-  readonly asked: Asked;
+  readonly asked: PairingPrompt;
   readonly decide: (isWelcome: boolean) => void;
   readonly dismiss: () => void;
 }
 
 /** How often to check whether the pairing period has expired. */
-const LOOK_EVERY_MS = 1_000;
+const EXPIRY_CHECK_MS = 1_000;
 
-export class LettingIn {
-  readonly #init: LettingInInit;
-  readonly #door = new Door();
+export class PairingHost {
+  readonly #init: PairingHostInit;
+  readonly #door = new PairingGate();
   #open:
     | { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> }
     | undefined;
@@ -38,7 +38,7 @@ export class LettingIn {
   /** Serializes opening and closing. */
   #changing: Promise<unknown> = Promise.resolve();
 
-  constructor(init: LettingInInit) {
+  constructor(init: PairingHostInit) {
     this.#init = init;
   }
 
@@ -62,20 +62,20 @@ export class LettingIn {
       const host = await this.#init.host();
       await this.#shut();
       this.#door.open(performance.now(), forMs);
-      const close = await host.openDoor(this.#init.offer(), {
+      const close = await host.acceptPairing(this.#init.offer(), {
         begin: (joiner) => this.#door.begin(joiner, performance.now()),
         decide: (asked, signal) => this.#decide(asked, signal),
         end: (joiner, outcome) => {
           this.#door.end(joiner, outcome, performance.now());
-          this.#look();
+          this.#closeIfExpired();
         },
       });
       this.#open = {
         untilWallMs: Date.now() + forMs,
         close,
-        timer: setInterval(() => this.#look(), LOOK_EVERY_MS).unref(),
+        timer: setInterval(() => this.#closeIfExpired(), EXPIRY_CHECK_MS).unref(),
       };
-      this.#init.onNews();
+      this.#init.onChange();
       return this.info;
     });
   }
@@ -103,19 +103,19 @@ export class LettingIn {
     this.#pending?.dismiss();
   }
 
-  async #decide(asked: Asked, signal: AbortSignal): Promise<string | undefined> {
+  async #decide(asked: PairingPrompt, signal: AbortSignal): Promise<string | undefined> {
     if (!this.#door.show(asked.member)) throw new Error('the door was closed before its words were there');
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();
     const dismiss = (): void => reject(new Error('nobody has decided'));
     signal.addEventListener('abort', dismiss);
     if (signal.aborted) dismiss();
     this.#pending = { asked, decide: resolve, dismiss };
-    this.#init.onNews();
+    this.#init.onChange();
     try {
       return (await promise) ? await this.#init.inviteFor(asked.member) : undefined;
     } finally {
       this.#pending = undefined;
-      this.#init.onNews();
+      this.#init.onChange();
     }
   }
 
@@ -123,7 +123,7 @@ export class LettingIn {
    * Closes pairing once either the monotonic or the wall clock has passed the deadline; the two differ after sleep. A
    * pending request can still be answered.
    */
-  #look(): void {
+  #closeIfExpired(): void {
     if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs))
       return;
     this.#inTurn(() => this.#shut()).catch((error: unknown) =>
@@ -138,7 +138,7 @@ export class LettingIn {
     this.#door.close();
     clearInterval(open.timer);
     await open.close();
-    this.#init.onNews();
+    this.#init.onChange();
   }
 
   #inTurn<T>(change: () => Promise<T>): Promise<T> {

@@ -36,7 +36,7 @@ import { covers, upperEntries } from './causal-context.ts';
 import { readContext, writeContext } from './object-codec.ts';
 import { REPLACED_MAX, WRITE_TAG_BYTES } from './replaced-writes.ts';
 import type { ReplacedWrite } from './sibling.ts';
-import { STAMP_TOLD_MAX } from './stamp.ts';
+import { CLIENT_STAMP_MAX } from './stamp.ts';
 
 const VERSION = 2;
 const VERSION_WITH_WRITES = 3;
@@ -101,7 +101,7 @@ function encodeToken(
     .u8(writes.length === 0 ? VERSION : VERSION_WITH_WRITES)
     .raw(ref.position.subarray(0, KEY_BYTES));
   writeContext(writer, context);
-  writer.varint(Math.min(stamp, STAMP_TOLD_MAX));
+  writer.varint(Math.min(stamp, CLIENT_STAMP_MAX));
   if (writes.length > 0) writeWrites(writer, context, writes);
   const body = writer.finish();
   return toBase64url(new ByteWriter().raw(body).raw(checkOf(body)).raw(seal(body)).finish());
@@ -143,7 +143,7 @@ export function readToken(ref: KeyRef, token: string, seal: Seal): TokenReading 
   if (!bytesEqual(reader.raw(KEY_BYTES), ref.position.subarray(0, KEY_BYTES))) return { kind: 'mismatch' };
   try {
     const context = readContext(reader);
-    const stamp = reader.varint(STAMP_TOLD_MAX);
+    const stamp = reader.varint(CLIENT_STAMP_MAX);
     const writes = version === VERSION ? [] : readWrites(reader, context);
     reader.end();
     return { kind: 'context', context, stamp, writes, isSealed: bytesEqual(sealed, seal(body)) };

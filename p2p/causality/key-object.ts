@@ -48,7 +48,7 @@ export interface WriteOptions {
    */
   readonly writerSaw?: CausalContext;
   /** Covered writes listed in the client's token, which this replica may never have stored. */
-  readonly told?: readonly ReplacedWrite[];
+  readonly tokenWrites?: readonly ReplacedWrite[];
 }
 
 export interface Written {
@@ -63,17 +63,17 @@ export function write(
   object: KeyObject,
   seen: CausalContext,
   sibling: NewSibling,
-  { writerSaw = seen, told }: WriteOptions = {},
+  { writerSaw = seen, tokenWrites }: WriteOptions = {},
 ): Written {
   const replaced = object.siblings.filter(({ dot }) => covers(seen, dot));
   const unseen = object.siblings.filter(({ dot }) => !covers(seen, dot));
-  const remembered = replacedBy(replaced, told);
+  const remembered = replacedBy(replaced, tokenWrites);
   const added: StoredSibling = { ...sibling, seen: writerSaw, ...(remembered && { replaced: remembered }) };
   const written = {
     context: withWrite(union(object.context, seen), sibling.dot),
     siblings: inOrder([...unseen, added]),
   };
-  return { object: written, context: answerTo(written, seen, sibling.dot), replaced };
+  return { object: written, context: replyContext(written, seen, sibling.dot), replaced };
 }
 
 /**
@@ -83,7 +83,7 @@ export function write(
  * writes that those siblings replaced. Such a sibling may exist on one disk only. If that disk is lost, the client's
  * next write must not replace versions that only the lost sibling had superseded.
  */
-export function answerTo({ context, siblings }: KeyObject, seen: CausalContext, dot: Dot): CausalContext {
+export function replyContext({ context, siblings }: KeyObject, seen: CausalContext, dot: Dot): CausalContext {
   const unseen = siblings.filter((sibling) => !sameDot(sibling.dot, dot) && !covers(seen, sibling.dot));
   // Common case: the client has seen every other sibling.
   if (unseen.length === 0 && context.except.length === 0 && covers(context, dot))
@@ -109,7 +109,7 @@ export function writeLatest(
     writerSaw: seen,
     ...options,
   });
-  return { ...written, context: answerTo(written.object, seen, sibling.dot) };
+  return { ...written, context: replyContext(written.object, seen, sibling.dot) };
 }
 
 /** Siblings of `before` that `after` no longer has. */

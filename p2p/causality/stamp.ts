@@ -12,19 +12,19 @@
 import { compareDots } from './dot.ts';
 import type { StoredSibling } from './sibling.ts';
 
-export const STAMPS_A_MS = 256;
+export const STAMPS_PER_MS = 256;
 /** Wall time is clamped to the year 3000, so that all stamps fit in 2^53. */
 const WALL_MS_MAX = 32_503_680_000_000;
 
-const WALL_STAMP_MAX = WALL_MS_MAX * STAMPS_A_MS;
+const WALL_STAMP_MAX = WALL_MS_MAX * STAMPS_PER_MS;
 
 /**
  * Highest stamp accepted from a client. It is far below `STAMP_MAX`, so later writes can always win over a forged
  * stamp.
  */
-export const STAMP_TOLD_MAX = WALL_STAMP_MAX + 2 ** 47;
+export const CLIENT_STAMP_MAX = WALL_STAMP_MAX + 2 ** 47;
 /** Highest stamp that is stored or accepted from a peer. */
-export const STAMP_MAX = STAMP_TOLD_MAX + 2 ** 47;
+export const STAMP_MAX = CLIENT_STAMP_MAX + 2 ** 47;
 
 /**
  * The stamp for a write imported from an untrusted file. A stamp above the client limit is clamped to that limit or to
@@ -32,11 +32,11 @@ export const STAMP_MAX = STAMP_TOLD_MAX + 2 ** 47;
  * @param held The key's latest stored stamp, or 0.
  */
 export function stampOfImport(claimed: number, held: number): number {
-  return Math.min(claimed, Math.max(STAMP_TOLD_MAX, held + 1), STAMP_MAX);
+  return Math.min(claimed, Math.max(CLIENT_STAMP_MAX, held + 1), STAMP_MAX);
 }
 
 export function stampOfWall(wallMs: number): number {
-  return Math.floor(Math.min(WALL_MS_MAX, Math.max(0, wallMs)) * STAMPS_A_MS);
+  return Math.floor(Math.min(WALL_MS_MAX, Math.max(0, wallMs)) * STAMPS_PER_MS);
 }
 
 /** Falls back to the wall time for siblings from early development versions, which have no stamp. */

@@ -20,7 +20,7 @@
  * No write is at risk in either case, because each boot writes under its own actor (`storage/identity.ts`).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { HEARTBEATS_A_BOOT, INCARNATIONS_A_BOOT, BOOTS_MAX } from '../bounds.ts';
+import { HEARTBEATS_PER_BOOT, INCARNATIONS_PER_BOOT, BOOTS_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
@@ -30,7 +30,7 @@ import type { MemberId } from '../types.ts';
 import type { CollectionEpoch } from './collection-epoch.ts';
 import { SignedBoots } from './signed-boots.ts';
 
-const STARTS = HEARTBEATS_A_BOOT / 2;
+const STARTS = HEARTBEATS_PER_BOOT / 2;
 /** Must exceed the pause between the other clone's connection attempts. */
 export const QUIET_MS = 60_000;
 /** Minimum interval between overtakes, so that each clone keeps seeing the other's heartbeats. */
@@ -86,7 +86,7 @@ export class CloneDetector {
 
   /** The lowest incarnation that a record of this boot may have. */
   get firstIncarnation(): number {
-    return this.#knownNumber * INCARNATIONS_A_BOOT;
+    return this.#knownNumber * INCARNATIONS_PER_BOOT;
   }
 
   /**
@@ -94,27 +94,27 @@ export class CloneDetector {
    * counter.
    */
   isCredible(heartbeat: number): boolean {
-    return heartbeat / HEARTBEATS_A_BOOT < BOOTS_MAX + 1;
+    return heartbeat / HEARTBEATS_PER_BOOT < BOOTS_MAX + 1;
   }
 
   /** Handles a heartbeat that a peer attributes to this member's boot `nonce`. */
-  heard(from: MemberId, heartbeat: number, nonce: string): void {
+  receiveHeartbeat(from: MemberId, heartbeat: number, nonce: string): void {
     const { identity } = this.#kernel;
     const { heartbeats, self } = this.#team;
     if (nonce === identity.bootNonce || heartbeat <= heartbeats.of(self) || !this.isCredible(heartbeat)) return;
-    const number = Math.floor(heartbeat / HEARTBEATS_A_BOOT);
+    const number = Math.floor(heartbeat / HEARTBEATS_PER_BOOT);
     if (this.proofs.isProven(nonce, number)) {
       this.#acceptProven(heartbeat, nonce);
       return;
     }
     put(this.#claims, nonce, Math.max(heartbeat, this.#claims.get(nonce) ?? 0));
-    this.proofs.ask(from, nonce, number);
+    this.proofs.requestProof(from, nonce, number);
     if (!this.#isTooSoon) this.#overtake(number + 1);
   }
 
   #proven(nonce: string): void {
     const heartbeat = this.#claims.get(nonce);
-    const isShown = heartbeat !== undefined && this.proofs.isProven(nonce, Math.floor(heartbeat / HEARTBEATS_A_BOOT));
+    const isShown = heartbeat !== undefined && this.proofs.isProven(nonce, Math.floor(heartbeat / HEARTBEATS_PER_BOOT));
     if (!isShown) return;
     this.#claims.delete(nonce);
     this.#acceptProven(heartbeat, nonce);
@@ -125,9 +125,9 @@ export class CloneDetector {
     const { heartbeats, self } = this.#team;
     const other = this.#others.get(nonce);
     const isAlive = other !== undefined && heartbeat > other.passedAt;
-    if (isAlive && heartbeat > other.latest) this.seenCopy('another run of this member is heard');
+    if (isAlive && heartbeat > other.latest) this.markCloned('another run of this member is heard');
     if (other === undefined) this.#becomeStale('the team has heard a later life of it');
-    const number = Math.floor(heartbeat / HEARTBEATS_A_BOOT);
+    const number = Math.floor(heartbeat / HEARTBEATS_PER_BOOT);
     if (number >= this.#number && (!this.isCloned || !this.#isTooSoon)) this.#overtake(number + 1);
     this.#knownOffset = this.#offset;
     this.#persist();
@@ -139,13 +139,13 @@ export class CloneDetector {
   }
 
   /** Sends the current signed boot to a newly connected peer. */
-  met(peer: MemberId): void {
-    this.proofs.show(peer, this.#number);
+  peerConnected(peer: MemberId): void {
+    this.proofs.sendTo(peer, this.#number);
   }
 
   /** Handles a record of this member that this store did not sign. */
   recordSeen(incarnation: number): void {
-    const number = Math.floor(incarnation / INCARNATIONS_A_BOOT);
+    const number = Math.floor(incarnation / INCARNATIONS_PER_BOOT);
     if (number <= this.#knownNumber || number > BOOTS_MAX) return;
     this.#becomeStale('the team has a later record of it');
     this.#overtake(Math.max(number + 1, this.#number));
@@ -154,7 +154,7 @@ export class CloneDetector {
   }
 
   /** Records evidence that a clone of this member is running. */
-  seenCopy(reason: string): void {
+  markCloned(reason: string): void {
     if (!this.isCloned) {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'copied', reason } });
       this.#kernel.notify(() => ({ kind: 'members' }));
@@ -197,7 +197,7 @@ export class CloneDetector {
    */
   get #firstHeartbeat(): number {
     const [a = 0, b = 0, c = 0, d = 0] = sha256(utf8Encode(this.#kernel.identity.bootNonce));
-    return this.#number * HEARTBEATS_A_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % STARTS);
+    return this.#number * HEARTBEATS_PER_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % STARTS);
   }
 
   #becomeStale(reason: string): void {
@@ -214,7 +214,7 @@ export class CloneDetector {
     this.#offset = number - this.#kernel.identity.boots;
     this.#overtakenMs = this.#kernel.now.nowMs;
     this.#team.heartbeats.merge(this.#team.self, this.#firstHeartbeat, this.#kernel.identity.bootNonce);
-    this.proofs.showAll(number);
+    this.proofs.sendToAll(number);
     this.#persist();
   }
 

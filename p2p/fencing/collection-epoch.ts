@@ -114,9 +114,9 @@ export class CollectionEpoch {
   }
 
   /** Handles the epochs reported by a peer. */
-  heard(from: MemberId, { raised, minEpoch, isSure }: PeerEpochs): void {
+  receive(from: MemberId, { raised, minEpoch, isSure }: PeerEpochs): void {
     if (this.#state === 'behind') return;
-    this.proofs.heard(from, raised, isSure);
+    this.proofs.receive(from, raised, isSure);
     const signed = this.proofs.epochOf(this.#team.self);
     if (this.#state === 'blank' && isSure) {
       this.minEpoch = Math.max(this.minEpoch, minEpoch);
@@ -129,7 +129,7 @@ export class CollectionEpoch {
       this.#fallBehind(from);
       return;
     }
-    if (isSure && minEpoch <= this.readEpoch) this.ownWrites.heard(from);
+    if (isSure && minEpoch <= this.readEpoch) this.ownWrites.recordContact(from);
     this.#catchUp(from, minEpoch);
     if (this.isSure) return;
     this.#peerMinEpochs.set(from, minEpoch);

@@ -57,7 +57,7 @@ export class OwnWrites {
   }
 
   /** Call before the write is committed. */
-  made({ actor, counter }: Dot): void {
+  recordWrite({ actor, counter }: Dot): void {
     const { boots } = this.#kernel.identity;
     const isNamed = this.#isOpen && this.#spans.at(-1)?.actor === actor;
     if (!isNamed) {
@@ -70,7 +70,7 @@ export class OwnWrites {
   }
 
   /** Records contact with a sure peer that accepts this store's epoch. */
-  heard(member: MemberId): void {
+  recordContact(member: MemberId): void {
     this.#lastAtContact.set(member, this.#last);
   }
 

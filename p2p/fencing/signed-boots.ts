@@ -60,7 +60,7 @@ export class SignedBoots {
   }
 
   /** Sends this member's signed boot to a peer. */
-  show(to: MemberId, number: number): void {
+  sendTo(to: MemberId, number: number): void {
     const { identity } = this.#kernel;
     const team = this.#team;
     const { signer } = team;
@@ -69,11 +69,11 @@ export class SignedBoots {
   }
 
   /** Sends the signed boot to all connected peers, after overtaking another boot. */
-  showAll(number: number): void {
-    for (const member of this.#team.peers()) if (this.#team.detector.isConnected(member)) this.show(member, number);
+  sendToAll(number: number): void {
+    for (const member of this.#team.peers()) if (this.#team.detector.isConnected(member)) this.sendTo(member, number);
   }
 
-  ask(of: MemberId, boot: string, number: number): void {
+  requestProof(of: MemberId, boot: string, number: number): void {
     this.#kernel.send(of, 'quorum', {
       kind: 'gossip-life',
       member: this.#team.self,
@@ -84,7 +84,7 @@ export class SignedBoots {
     });
   }
 
-  heard(from: MemberId, { member, boot, number, isPassedOn, signature }: MessageOf<'gossip-life'>): void {
+  receive(from: MemberId, { member, boot, number, isPassedOn, signature }: MessageOf<'gossip-life'>): void {
     if (signature !== undefined) {
       this.#accept({ member, boot, number, signature: signature.slice() });
       return;

@@ -76,10 +76,10 @@ export class SignedEpochs {
   }
 
   /** Handles the epoch reported by a peer, and sends it any proofs it lacks. */
-  heard(from: MemberId, raised: number, isSure: boolean): void {
+  receive(from: MemberId, raised: number, isSure: boolean): void {
     const own = this.epochOf(this.#team.self);
     // A blank or unsure store needs all the proofs.
-    if (!isSure) this.show(from, 'quorum');
+    if (!isSure) this.sendAll(from, 'quorum');
     else if (this.epochOf(from) > raised) this.#send(from, 'quorum', [from]);
     if (own <= (this.#sent.get(from) ?? 0)) return;
     this.#sent.set(from, own);
@@ -87,11 +87,11 @@ export class SignedEpochs {
   }
 
   /** Sends all proofs. They arrive before any later message on the same lane. */
-  show(to: MemberId, lane: Lane): void {
+  sendAll(to: MemberId, lane: Lane): void {
     this.#send(to, lane, [...this.#proofs.keys()]);
   }
 
-  showOwn(to: MemberId): void {
+  sendOwn(to: MemberId): void {
     if (to !== this.#team.self) this.#send(to, 'quorum', [this.#team.self]);
   }
 

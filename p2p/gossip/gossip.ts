@@ -91,7 +91,7 @@ export class Gossip {
         this.#fencing.epoch.proofs.take(message.proofs);
         return true;
       case 'gossip-life':
-        this.#fencing.clones.proofs.heard(from, message);
+        this.#fencing.clones.proofs.receive(from, message);
         return true;
       default:
         return false;
@@ -160,7 +160,7 @@ export class Gossip {
     this.#broadcast(pace);
     this.#dropUnresponsive();
     for (const peer of this.#due(pace.contacts)) this.contact(peer);
-    this.liveness.look();
+    this.liveness.poll();
     this.#kernel.after(config.gossipIntervalMs, () => this.#beat());
   }
 
@@ -171,7 +171,7 @@ export class Gossip {
     const { now } = this.#kernel;
     const { detector } = this.#team;
     for (const member of detector.connectedMembers()) {
-      if (detector.owesTooLong(member, now.nowMs)) this.#kernel.emit({ kind: 'drop', member });
+      if (detector.isReplyOverdue(member, now.nowMs)) this.#kernel.emit({ kind: 'drop', member });
     }
   }
 
@@ -205,7 +205,7 @@ export class Gossip {
       .map((member) => ({ member, askedMs: this.#contactedMs.get(member) ?? 0, tie: random.uint32() }))
       .sort((a, b) => a.askedMs - b.askedMs || a.tie - b.tie)
       .map(({ member }) => member);
-    const owing = peers.filter((member) => detector.owesAnswer(member)).slice(0, Math.ceil(contacts / 2));
+    const owing = peers.filter((member) => detector.hasOutstandingReply(member)).slice(0, Math.ceil(contacts / 2));
     const others = peers.filter((member) => !owing.includes(member));
     return [...owing, ...others].slice(0, contacts);
   }
@@ -249,7 +249,7 @@ export class Gossip {
       return {
         member,
         heartbeat: lostAt ?? heartbeats.of(member),
-        boot: heartbeats.lifeOf(member),
+        boot: heartbeats.bootOf(member),
         isLost: lostAt !== undefined,
       };
     });
@@ -262,19 +262,19 @@ export class Gossip {
       else this.#receiveHeartbeat(from, member, heartbeat, boot);
     }
     // Handle epochs last, because the news may have revealed that this store is stale.
-    this.#fencing.epoch.heard(from, beat);
+    this.#fencing.epoch.receive(from, beat);
   }
 
   #receiveHeartbeat(from: MemberId, member: MemberId, heartbeat: number, boot: string): void {
     const { now } = this.#kernel;
     const { self, roster, heartbeats, detector } = this.#team;
     if (member === self) {
-      this.#fencing.clones.heard(from, heartbeat, boot);
+      this.#fencing.clones.receiveHeartbeat(from, heartbeat, boot);
       return;
     }
     if (!roster.isMember(member) || !heartbeats.merge(member, heartbeat, boot)) return;
     detector.heardOf(member, now.nowMs);
-    if (detector.contradicted(member, heartbeat)) this.#spread(member);
+    if (detector.refute(member, heartbeat)) this.#spread(member);
   }
 
   /**
@@ -286,7 +286,7 @@ export class Gossip {
     const { self, roster, heartbeats, detector } = this.#team;
     if (this.#isFullMesh) return;
     if (member === self) {
-      this.#fencing.clones.heard(from, heartbeat, boot);
+      this.#fencing.clones.receiveHeartbeat(from, heartbeat, boot);
       heartbeats.merge(self, heartbeats.of(self) + 1, identity.bootNonce);
       this.#spread(self);
       return;
@@ -303,7 +303,7 @@ export class Gossip {
   }
 
   #spread(member: MemberId): void {
-    this.#rumours.tell(member, this.#team.roster.size);
+    this.#rumours.spread(member, this.#team.roster.size);
   }
 
   /** Whether the team is a full mesh, in which case rumours add nothing to direct observation. */

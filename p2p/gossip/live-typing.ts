@@ -22,13 +22,13 @@ import type { MessageOf } from '../wire/message.ts';
 /** A wildcard for all keys of a bucket. No real key is empty, so older releases ignore it. */
 export const ALL_KEYS = '';
 /** How often a window reannounces an open key. */
-export const OPEN_SAY_MS = 10_000;
+export const OPEN_ANNOUNCE_MS = 10_000;
 /** Long enough to tolerate one lost announcement. */
 export const OPEN_FORGET_MS = 25_000;
 export const WINDOWS_PER_KEY_MAX = 16;
 export const WINDOWS_PER_MEMBER_MAX = 32;
 /** Faster updates are coalesced, since a window cannot render more frames. */
-export const TYPING_TELL_MS = 20;
+export const TYPING_THROTTLE_MS = 20;
 
 interface Watched {
   readonly bucket: BucketName;
@@ -60,7 +60,7 @@ export class LiveTyping {
    * @param unsaved `undefined` if the window has closed the key.
    * @returns The other windows that have the same key open, with `ALL_KEYS` matching any key.
    */
-  say(ref: KeyRef, window: string, unsaved: string | undefined): readonly OpenWindow[] {
+  publish(ref: KeyRef, window: string, unsaved: string | undefined): readonly OpenWindow[] {
     const { self } = this.#team;
     const id = idOf(ref, self, window);
     const known = this.#windows.get(id);
@@ -72,7 +72,7 @@ export class LiveTyping {
     if (known === undefined && this.#countOf(self) >= WINDOWS_PER_MEMBER_MAX) return [];
     const { nowMs } = this.#kernel.now;
     const own = known ?? watched(ref, self, window, Number.NEGATIVE_INFINITY);
-    const isAnnounced = nowMs - own.announcedMs < OPEN_SAY_MS / 2;
+    const isAnnounced = nowMs - own.announcedMs < OPEN_ANNOUNCE_MS / 2;
     const isSame = own.unsaved === unsaved;
     Object.assign(own, { unsaved, seenMs: nowMs, ...(!isAnnounced && { announcedMs: nowMs }) });
     this.#windows.set(id, own);
@@ -91,7 +91,7 @@ export class LiveTyping {
     }));
   }
 
-  heard(from: MemberId, { bucket, key, window, isOpen, unsaved }: MessageOf<'typing'>): void {
+  receive(from: MemberId, { bucket, key, window, isOpen, unsaved }: MessageOf<'typing'>): void {
     const here = this.#of({ bucket, key });
     const own = here.filter(({ member }) => member === this.#team.self);
     if (own.length === 0) return;
@@ -151,7 +151,7 @@ export class LiveTyping {
   /** Throttles notifications: the first is immediate, and later ones are coalesced. */
   #notifyThrottled(one: Watched): void {
     if (one.isNotifyPending) return;
-    const waitMs = one.notifiedMs + TYPING_TELL_MS - this.#kernel.now.nowMs;
+    const waitMs = one.notifiedMs + TYPING_THROTTLE_MS - this.#kernel.now.nowMs;
     if (waitMs <= 0) return this.#notify(one, one.unsaved);
     one.isNotifyPending = true;
     this.#kernel.after(waitMs, () => {
@@ -188,7 +188,7 @@ export class LiveTyping {
   #scheduleExpiry(): void {
     if (this.#isTimed) return;
     this.#isTimed = true;
-    this.#kernel.after(OPEN_SAY_MS, () => {
+    this.#kernel.after(OPEN_ANNOUNCE_MS, () => {
       this.#isTimed = false;
       for (const [id, one] of this.#windows) if (!this.#isOpen(one)) this.#drop(id, one);
       if (this.#windows.size > 0) this.#scheduleExpiry();

@@ -40,7 +40,7 @@ export class LivenessWatch {
   }
 
   /** Called every gossip round. */
-  look(): void {
+  poll(): void {
     let isChanged = false;
     const { slots, detector } = this.#team;
     for (const member of detector.connectedMembers()) if (this.#update(member)) isChanged = true;
@@ -53,7 +53,7 @@ export class LivenessWatch {
   }
 
   /** Checks one member immediately, after an event that concerns it. */
-  lookAt(member: MemberId): void {
+  check(member: MemberId): void {
     if (this.#update(member)) this.#kernel.notify(() => ({ kind: 'members' }));
   }
 

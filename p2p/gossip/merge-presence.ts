@@ -12,7 +12,7 @@ import type { BucketName, KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
 /** How often a window reannounces that it is merging. */
-export const MERGING_SAY_MS = 10_000;
+export const MERGING_ANNOUNCE_MS = 10_000;
 /** Long enough to tolerate two lost announcements. */
 export const MERGING_FORGET_MS = 35_000;
 export const MERGING_PER_MEMBER_MAX = 16;
@@ -46,13 +46,13 @@ export class MergePresence {
    * Announces that a local user has started, continues or has finished merging.
    * @returns The peers merging the same key.
    */
-  say({ bucket, key }: KeyRef, isOn: boolean): readonly MemberId[] {
+  publish({ bucket, key }: KeyRef, isOn: boolean): readonly MemberId[] {
     for (const member of this.#team.alivePeers())
       this.#kernel.send(member, 'quorum', { kind: 'merging', bucket, key, isOn });
     return this.by(bucket, key);
   }
 
-  heard(from: MemberId, { bucket, key, isOn }: MessageOf<'merging'>): void {
+  receive(from: MemberId, { bucket, key, isOn }: MessageOf<'merging'>): void {
     const id = idOf(bucket, key, from);
     const known = this.#mergers.get(id);
     if (!isOn) {
@@ -108,7 +108,7 @@ export class MergePresence {
   #scheduleExpiry(): void {
     if (this.#isTimed) return;
     this.#isTimed = true;
-    this.#kernel.after(MERGING_SAY_MS, () => {
+    this.#kernel.after(MERGING_ANNOUNCE_MS, () => {
       this.#isTimed = false;
       this.#forgetSilent();
       if (this.#mergers.size > 0) this.#scheduleExpiry();

@@ -17,7 +17,7 @@ export class Rumours {
    * Queues a rumour, or resets its retransmission count.
    * @param members The team size.
    */
-  tell(member: MemberId, members: number): void {
+  spread(member: MemberId, members: number): void {
     this.#left.delete(member);
     this.#left.set(member, RETRANSMIT_FACTOR * Math.ceil(Math.log2(members + 1)));
     const oldest = this.#left.keys().next();

@@ -30,8 +30,8 @@ export class FirstCopies {
   }
 
   /** @param done Called immediately if no transfer is pending, or if the key cannot be fetched individually. */
-  have(ref: KeyRef, done: Done): void {
-    if (!this.#partitionFetcher.owesKey(ref)) {
+  ensureFetched(ref: KeyRef, done: Done): void {
+    if (!this.#partitionFetcher.isKeyPending(ref)) {
       done(true);
       return;
     }

@@ -20,12 +20,12 @@ import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { decodeLedger, encodeLedger } from './pending-transfers-codec.ts';
 import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
 import {
-  debtsOfNothing,
-  enoughOf,
+  transfersOfEmptyStore,
+  sourcesNeeded,
   grow,
   isOfMoreCopies,
-  isPaid,
-  paid,
+  isTransferComplete,
+  withoutCompleted,
   ringOf,
   sourcesOf,
 } from './pending-transfers.ts';
@@ -121,23 +121,23 @@ export class PartitionFetcher {
   lost(): void {
     this.#snapshot = this.#currentSnapshot();
     this.#revision = this.#team.buckets.revision;
-    this.#debts = debtsOfNothing(this.#snapshot, this.#team.self);
+    this.#debts = transfersOfEmptyStore(this.#snapshot, this.#team.self);
     this.#isNew = true;
     this.#progress.clear();
     this.#grown();
   }
 
   /** Whether the partition is still pending in this scope. For a bucket, pending transfers of its class count too. */
-  owes(scope: Scope, partition: PartitionId): boolean {
+  isPending(scope: Scope, partition: PartitionId): boolean {
     // A member that has left the team has no sources to fetch from.
     if (this.#team.departed !== undefined) return false;
     this.#refresh();
     return this.#debts.some((debt) => isIn(debt, scope, partition));
   }
 
-  owesKey({ bucket, partition }: KeyRef): boolean {
+  isKeyPending({ bucket, partition }: KeyRef): boolean {
     if (this.#team.departed !== undefined || (this.#debts.length === 0 && !this.#isStale())) return false;
-    return this.owes({ n: classOf(this.#team.buckets.settings(bucket).n), bucket }, partition);
+    return this.isPending({ n: classOf(this.#team.buckets.settings(bucket).n), bucket }, partition);
   }
 
   /**
@@ -149,7 +149,7 @@ export class PartitionFetcher {
     const [debt, ...others] = this.#debts.filter((one) => isIn(one, scope, partition));
     if (debt === undefined || others.length > 0 || !isOfMoreCopies(debt, partition, this.#team.self)) return undefined;
     const members = this.#sources(debt, partition);
-    return { members, needed: enoughOf(debt, partition, members) };
+    return { members, needed: sourcesNeeded(debt, partition, members) };
   }
 
   /** Whether no transfer is pending. */
@@ -162,7 +162,7 @@ export class PartitionFetcher {
   get isFetching(): boolean {
     const progressMs = Math.max(
       this.#progressMs,
-      ...[...this.#fetching.keys()].map((peer) => this.#kernel.movingMs(peer)),
+      ...[...this.#fetching.keys()].map((peer) => this.#kernel.lastProgressMs(peer)),
     );
     return this.#debts.length > 0 && this.#kernel.now.nowMs - progressMs < STANDSTILL_MS;
   }
@@ -222,7 +222,7 @@ export class PartitionFetcher {
 
   #debtsAfter(before: PlacementSnapshot, after: PlacementSnapshot): readonly PendingTransfer[] {
     return this.#isForgotten(before)
-      ? debtsOfNothing(after, this.#team.self)
+      ? transfersOfEmptyStore(after, this.#team.self)
       : grow(this.#debts, before, after, this.#team.self, this.#isNew);
   }
 
@@ -354,9 +354,10 @@ export class PartitionFetcher {
       for (const partition of debt.partitions) {
         const progress = this.#progress.get(nameOf(debt.scope, partition));
         const heard = { whole: progress?.whole ?? new Set<MemberId>(), partial: new Set(progress?.partial.keys()) };
-        if (isPaid(debt, partition, this.#sources(debt, partition), heard)) done.add(partition);
+        if (isTransferComplete(debt, partition, this.#sources(debt, partition), heard)) done.add(partition);
       }
-      if (done.size > 0) this.#debts = paid(this.#debts, this.#debts.find((one) => one === debt) ?? debt, done);
+      if (done.size > 0)
+        this.#debts = withoutCompleted(this.#debts, this.#debts.find((one) => one === debt) ?? debt, done);
     }
     this.#isUnsaved ||= this.#debts !== before;
   }

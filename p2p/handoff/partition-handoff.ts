@@ -92,7 +92,7 @@ export class PartitionHandoff {
   }
 
   /** Call when a peer's connection opens, closes or is replaced. Invalidates its reports. */
-  met(peer: MemberId): void {
+  connectionChanged(peer: MemberId): void {
     this.#connectionChanges.set(peer, this.#connectionChangesOf(peer) + 1);
     for (const ofPartition of this.#batch?.outcomes.values() ?? []) ofPartition.delete(peer);
   }
@@ -128,7 +128,7 @@ export class PartitionHandoff {
       this.#offeredTo = undefined;
       departures.lacking = [...this.#lacking];
       departures.open();
-    } else if (departures.isClosed || !departures.hasHeirs) {
+    } else if (departures.isClosed || !departures.hasSuccessors) {
       departures.handedOver();
     } else {
       this.#offerVersions(() => {

@@ -34,7 +34,7 @@ export interface PendingTransfer {
   readonly partitions: ReadonlySet<PartitionId>;
 }
 
-export interface Heard {
+export interface FinishedSources {
   /** Sources that sent everything and are complete themselves. */
   readonly whole: ReadonlySet<MemberId>;
   /** Sources that sent everything they had, but are still fetching. */
@@ -55,7 +55,7 @@ export function owned({ current, pending }: PlacementSnapshot, member: MemberId,
 }
 
 /** The pending transfers of an empty store: every partition it owns. */
-export function debtsOfNothing(stand: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
+export function transfersOfEmptyStore(stand: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
   return joined(
     classesOf(stand).map((n) => ({
       scope: { n, bucket: undefined },
@@ -100,7 +100,7 @@ export function ringOf({ current, pending }: Pick<PlacementSnapshot, 'current' |
 }
 
 /** Removes completed partitions from a pending transfer. */
-export function paid(
+export function withoutCompleted(
   debts: readonly PendingTransfer[],
   debt: PendingTransfer,
   partitions: ReadonlySet<PartitionId>,
@@ -119,19 +119,19 @@ export function sourcesOf(
   return primariesOf(debt, partition).filter((other) => other !== member && isMember(other));
 }
 
-export function isPaid(
+export function isTransferComplete(
   debt: PendingTransfer,
   partition: PartitionId,
   sources: readonly MemberId[],
-  heard: Heard,
+  heard: FinishedSources,
 ): boolean {
   const whole = sources.filter((source) => heard.whole.has(source)).length;
-  if (whole >= enoughOf(debt, partition, sources)) return true;
+  if (whole >= sourcesNeeded(debt, partition, sources)) return true;
   return sources.every((source) => heard.whole.has(source) || heard.partial.has(source));
 }
 
 /** The number of sources required: a majority of the former owners, or all that remain. */
-export function enoughOf(debt: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
+export function sourcesNeeded(debt: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
   return Math.min(Math.floor(primariesOf(debt, partition).length / 2) + 1, sources.length);
 }
 

@@ -10,7 +10,7 @@ import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { KnownQuestion } from '../repair/known-question.ts';
+import { SupportProbe } from '../repair/support-probe.ts';
 import type { VersionTransfer } from '../repair/version-transfer.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, VERSIONS_IN_REPLY } from '../wire/limits.ts';
@@ -28,18 +28,18 @@ export class VersionOffers {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #versions: VersionTransfer;
-  readonly #peers: KnownQuestion;
+  readonly #peers: SupportProbe;
 
   constructor(kernel: Kernel, team: TeamState, versions: VersionTransfer) {
     this.#kernel = kernel;
     this.#team = team;
     this.#versions = versions;
     // Probe patiently: mistaking a busy owner for an older release would lose the leaving member's versions.
-    this.#peers = new KnownQuestion(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: PROBE_EVERY_MS });
+    this.#peers = new SupportProbe(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: PROBE_EVERY_MS });
   }
 
   /** Call when a peer connects, since it may now run a different release. */
-  met(peer: MemberId): void {
+  peerConnected(peer: MemberId): void {
     this.#peers.forget(peer);
   }
 
@@ -113,7 +113,7 @@ export class VersionOffers {
   /** An online owner running an older release counts as complete, since it cannot accept offers. */
   #offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], done: (isTaken: boolean) => void): void {
     this.#peers.reconsider(owner);
-    this.#peers.whenHeard(owner, (isKnown) => {
+    this.#peers.whenProbed(owner, (isKnown) => {
       if (isKnown)
         requestWithRetry(this.#kernel, owner, { kind: 'versions-offer', keys }, (reply) => done(reply !== undefined));
       else done(this.#team.liveness(owner) === 'alive');

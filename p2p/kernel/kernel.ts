@@ -162,7 +162,7 @@ export class Kernel {
   }
 
   /** The body of a request that is still pending. */
-  asked(requestId: number): RequestBody | undefined {
+  pendingRequest(requestId: number): RequestBody | undefined {
     return this.#requests.get(requestId)?.message;
   }
 
@@ -172,13 +172,13 @@ export class Kernel {
   }
 
   /** Records a foreground request. */
-  servePeople(): void {
+  markForeground(): void {
     this.foreground += 1;
     this.#foregroundMs = this.now.nowMs;
   }
 
   /** Whether there was a foreground request very recently. */
-  get servesPeople(): boolean {
+  get isServingForeground(): boolean {
     return this.now.nowMs - this.#foregroundMs < FOREGROUND_BUSY_MS;
   }
 
@@ -188,12 +188,12 @@ export class Kernel {
   }
 
   /** Records progress of a long transfer to or from a peer (see `request-with-retry.ts`). */
-  moving(peer: MemberId): void {
+  recordProgress(peer: MemberId): void {
     this.#movingMs.set(peer, this.now.nowMs);
   }
 
   /** When a long transfer to or from the peer last made progress. */
-  movingMs(peer: MemberId): number {
+  lastProgressMs(peer: MemberId): number {
     return this.#movingMs.get(peer) ?? Number.NEGATIVE_INFINITY;
   }
 
@@ -253,7 +253,7 @@ export class Kernel {
    * Resends pending requests after one of a peer's several connections closed. Requests are idempotent, so duplicates
    * are harmless.
    */
-  askAgain(member: MemberId): void {
+  resendRequestsTo(member: MemberId): void {
     for (const [id, { to, lane, message }] of this.#requests)
       if (to === member) this.send(to, lane, { ...message, id });
   }

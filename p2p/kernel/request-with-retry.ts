@@ -42,7 +42,7 @@ export function requestWithRetry(
   let id = 0;
   let waitMs = BACK_OFF_MIN_MS;
   const checkDeadline = (): void => {
-    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.movingMs(peer)) + idleTimeoutMs);
+    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.lastProgressMs(peer)) + idleTimeoutMs);
     if (kernel.now.nowMs < endMs) {
       timer = kernel.after(endMs - kernel.now.nowMs, checkDeadline);
       return;

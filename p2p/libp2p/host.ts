@@ -9,32 +9,32 @@ import type { Multiaddr } from '@multiformats/multiaddr';
 import type { Gate, Lane, PeerEvent, Transport } from '../ports.ts';
 import type { MemberId, Team } from '../types.ts';
 import { FRAME_BYTES } from '../wire/limits.ts';
-import { memberOf } from './addresses.ts';
+import { memberOf } from './dialling/addresses.ts';
 import { startBroadcasts } from './broadcasts.ts';
-import type { DialOutcome } from './dial-failure.ts';
-import { NoAddressError, outcomeOf } from './dial-failure.ts';
-import { dialFirst } from './dial-first.ts';
-import type { DialAddress } from './dial-first.ts';
-import { byHand, Dialler } from './dialler.ts';
-import type { Identity } from './identity.ts';
-import { JOIN_PROTOCOL, JOIN_TIMEOUT_MS, serveJoin } from './join.ts';
-import type { InviteRedeemer } from './join.ts';
+import type { DialOutcome } from './dialling/dial-failure.ts';
+import { NoAddressError, outcomeOf } from './dialling/dial-failure.ts';
+import { dialFirst } from './dialling/dial-first.ts';
+import type { DialAddress } from './dialling/dial-first.ts';
+import { byHand, Dialler } from './dialling/dialler.ts';
+import type { Identity } from './keys/identity.ts';
+import { JOIN_PROTOCOL, JOIN_TIMEOUT_MS, serveJoin } from './joining/join.ts';
+import type { InviteRedeemer } from './joining/join.ts';
 import { createNode } from './libp2p-node.ts';
 import type { RingleafNode } from './libp2p-node.ts';
 import * as bounds from './limits.ts';
-import { LANE_PROTOCOLS, Links } from './links.ts';
+import { LANE_PROTOCOLS, Links } from './connections/links.ts';
 import { reasonOf } from './log.ts';
 import type { NetLog } from './log.ts';
-import { Mdns } from './mdns.ts';
-import type { Offer } from './neighbours.ts';
-import type { NetworkSeen } from './network-observations.ts';
-import { NetworkObservations } from './network-observations.ts';
-import { openDoor } from './open-door.ts';
-import type { PairingDesk } from './pairing.ts';
-import { PendingConnections } from './pending-connections.ts';
-import { teamSecret } from './team-proof.ts';
+import { Mdns } from './discovery/mdns.ts';
+import type { Offer } from './discovery/pairing-discovery.ts';
+import type { NetworkSeen } from './dialling/network-observations.ts';
+import { NetworkObservations } from './dialling/network-observations.ts';
+import { acceptPairing } from './joining/accept-pairing.ts';
+import type { PairingApprover } from './joining/pairing.ts';
+import { PendingConnections } from './connections/pending-connections.ts';
+import { teamSecret } from './connections/team-proof.ts';
 import { teamTags } from './team-tag.ts';
-import { tellWhereabouts, WHEREABOUTS_PROTOCOL } from './whereabouts.ts';
+import { serveAddressLookup, WHEREABOUTS_PROTOCOL } from './joining/address-lookup.ts';
 
 export interface HostInit {
   readonly identity: Identity;
@@ -77,7 +77,7 @@ export interface Host {
    * Announces this member to nearby devices and accepts their pairing requests.
    * @returns A function that stops both.
    */
-  openDoor(offer: Offer, desk: PairingDesk): Promise<() => Promise<void>>;
+  acceptPairing(offer: Offer, desk: PairingApprover): Promise<() => Promise<void>>;
   stop(): Promise<void>;
 }
 
@@ -167,7 +167,8 @@ export async function startHost(init: HostInit): Promise<Host> {
     seen: () => encounters.seen(mdns?.deaf),
     reach: (address) => reach({ node, links, dialler, encounters }, address),
     forget: (address) => forget({ dialler, encounters }, address),
-    openDoor: (offer, desk) => openDoor({ node, links, self: identity.peerId, mdns: init.mdns, log }, offer, desk),
+    acceptPairing: (offer, desk) =>
+      acceptPairing({ node, links, self: identity.peerId, mdns: init.mdns, log }, offer, desk),
     stop: async () => {
       clearInterval(ticking);
       mdns?.stop();
@@ -190,7 +191,7 @@ function mdnsOf({ service, node, log, dialler, encounters }: Discovery): Mdns {
     log,
     addresses: () => node.getMultiaddrs().map(String),
     onFound: (member, addresses) => {
-      encounters.heard(member);
+      encounters.discovered(member);
       dialler.discovered(member, addresses);
     },
   });
@@ -248,9 +249,9 @@ function gaterOf(dialler: Dialler): ConnectionGater {
     isMembers: (host) => dialler.memberHosts.has(host),
   });
   return {
-    denyInboundConnection: (connection) => !arrivals.came(connection),
+    denyInboundConnection: (connection) => !arrivals.add(connection),
     denyInboundUpgradedConnection: (_, connection) => {
-      arrivals.proved(connection);
+      arrivals.remove(connection);
       return false;
     },
     denyDialPeer: (peer) => !dialler.mayDial(peer.toString()),
@@ -293,7 +294,7 @@ async function serveProtocols(
     { maxInboundStreams: 1 },
   );
   const informant = { teamId: team.id, addressesOf: (member: MemberId) => dialler.whereaboutsOf(member) };
-  await node.handle(WHEREABOUTS_PROTOCOL, (stream, connection) => tellWhereabouts(stream, connection, informant), {
+  await node.handle(WHEREABOUTS_PROTOCOL, (stream, connection) => serveAddressLookup(stream, connection, informant), {
     maxInboundStreams: 1,
   });
 }

@@ -7,15 +7,15 @@ import { ping } from '@libp2p/ping';
 import { tcp } from '@libp2p/tcp';
 import type { Multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
-import type { DialAddress } from './dial-first.ts';
-import type { Doorkeeper } from './guard.ts';
-import { guarded } from './guard.ts';
-import type { Identity } from './identity.ts';
-import { joinedNoise } from './joined-noise.ts';
-import { lazyYamux } from './lazy-yamux.ts';
+import type { DialAddress } from './dialling/dial-first.ts';
+import type { AdmissionCheck } from './connections/guard.ts';
+import { guarded } from './connections/guard.ts';
+import type { Identity } from './keys/identity.ts';
+import { coalescingNoise } from './tuning/coalescing-noise.ts';
+import { lazyYamux } from './tuning/lazy-yamux.ts';
 import * as limits from './limits.ts';
 import { silentLogger } from './log.ts';
-import { listeningAddresses } from './own-addresses.ts';
+import { listeningAddresses } from './dialling/own-addresses.ts';
 import type { TeamTags } from './team-tag.ts';
 
 export interface NodeInit {
@@ -25,7 +25,7 @@ export interface NodeInit {
   readonly dht: boolean;
   readonly gater: ConnectionGater;
   /** Called only after the node has started. */
-  readonly doorkeeper: () => Doorkeeper;
+  readonly doorkeeper: () => AdmissionCheck;
 }
 
 export type RingleafNode = Awaited<ReturnType<typeof createNode>>;
@@ -44,7 +44,7 @@ export async function createNode(init: NodeInit) {
         ),
     },
     transports: [tcp({ maxConnections: limits.CONNECTIONS_MAX + limits.INBOUND_PENDING_MAX })],
-    connectionEncrypters: [joinedNoise()],
+    connectionEncrypters: [coalescingNoise()],
     streamMuxers: [
       lazyYamux({
         maxInboundStreams: limits.STREAMS_PER_CONNECTION_MAX,

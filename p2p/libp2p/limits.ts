@@ -29,7 +29,7 @@ export const FLUSH_MAX_BYTES = 1024 * 1024;
  * Approximate number of frames that a lane processes before it yields. At most one muxer window arrives meanwhile, and
  * then the sender blocks.
  */
-export const FRAMES_A_TURN_MAX = 256;
+export const FRAMES_PER_TURN_MAX = 256;
 /** Bytes parsed at a time. */
 export const READ_SLICE_BYTES = 16 * 1024;
 /** Most unread bytes of a paused lane: the largest window that yamux grants. */

@@ -68,13 +68,13 @@ export class Coverage {
       classes: [{ n, reads: isOwn ? ['one'] : isThorough ? [...reads, 'quorum'] : reads, w }],
       isThorough,
       isOwn,
-      question: (name, rows) => ({ kind: 'list', bucket, prefix, after: name?.key, limit: rows }),
+      query: (name, rows) => ({ kind: 'list', bucket, prefix, after: name?.key, limit: rows }),
       after: after === undefined ? undefined : { bucket, key: after },
       limit,
       belongs: ({ entry }) => entry.key.startsWith(prefix),
       isWanted: ({ entry }) => withDeleted || entry.live > 0,
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
-      mustBeAtAll: false,
+      mustBeOnAllOwners: false,
       respond: ({ rows, next, partial, isMaybeStale, away: silent }) => {
         const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
         const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
@@ -102,13 +102,13 @@ export class Coverage {
       classes: isOwn ? classes.map(({ n }) => ({ n, reads: ['one'] })) : classes,
       isThorough: false,
       isOwn,
-      question: (name, rows) => ({ kind: 'conflicts', bucket, after: name, limit: rows }),
+      query: (name, rows) => ({ kind: 'conflicts', bucket, after: name, limit: rows }),
       after,
       limit,
       belongs: (row) => bucket === undefined || row.bucket === bucket,
       isWanted: ({ bucket: name, entry }) => entry.siblings > 1 && !this.#team.isLatestOnly(name),
       isOpen: () => false,
-      mustBeAtAll: true,
+      mustBeOnAllOwners: true,
       respond: ({ rows, next, partial }) => respond({ kind: 'conflicts', entries: rows, next, partial }),
     });
   }

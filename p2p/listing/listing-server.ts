@@ -30,7 +30,7 @@ export interface RangePage {
   readonly answersFor: AnswersFor | undefined;
 }
 
-export type RangeQuestion =
+export type RangeQuery =
   | {
       readonly kind: 'list';
       readonly bucket: BucketName;
@@ -77,7 +77,7 @@ export class ListingServer {
    * If the store query fails, the page covers no partitions.
    * @param view The requester's placement hash.
    */
-  page(question: RangeQuestion, view: Uint8Array, done: (page: RangePage) => void): void {
+  page(question: RangeQuery, view: Uint8Array, done: (page: RangePage) => void): void {
     const limit = question.limit + 1;
     const query = question.kind === 'list' ? { ...question, limit, conflictsOnly: false } : { ...question, limit };
     this.#kernel.query(query, (answer) => {

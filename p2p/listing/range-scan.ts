@@ -19,7 +19,7 @@ import { classOf } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import { CoveragePlan } from './coverage-plan.ts';
-import type { ListingServer, RangePage, RangeQuestion, Row } from './listing-server.ts';
+import type { ListingServer, RangePage, RangeQuery, Row } from './listing-server.ts';
 import { compareNames, nameOf, RangeStream } from './range-stream.ts';
 
 export interface ScanRequest {
@@ -28,7 +28,7 @@ export interface ScanRequest {
   readonly isThorough: boolean;
   /** This device has all the data, so peers are queried only if its disk does not respond. */
   readonly isOwn: boolean;
-  readonly question: (after: RowName | undefined, limit: number) => RangeQuestion;
+  readonly query: (after: RowName | undefined, limit: number) => RangeQuery;
   readonly after: RowName | undefined;
   readonly limit: number;
   /** Whether a row matches the query. A member that returns any other row counts as failed. */
@@ -39,7 +39,7 @@ export interface ScanRequest {
   /**
    * Whether a row missing on a responding owner casts doubt on it. Otherwise it is assumed not to have replicated yet.
    */
-  readonly mustBeAtAll: boolean;
+  readonly mustBeOnAllOwners: boolean;
   readonly respond: (page: ScanPage) => void;
 }
 
@@ -138,7 +138,7 @@ export class RangeScan {
 
   #fetchPage(stream: RangeStream, target: number): void {
     stream.state = 'asking';
-    const question = this.#request.question(stream.end, windowOf(this.#cover.share(stream.member), target));
+    const question = this.#request.query(stream.end, windowOf(this.#cover.share(stream.member), target));
     const view = this.#team.placementHash();
     const hedge = this.#after(this.#kernel.config.hedgeAfterMs, () => this.#late(stream));
     const done = (page: RangePage | undefined): void => {
@@ -318,7 +318,7 @@ export class RangeScan {
       if (known === undefined) kinds.push({ hash, holders: [member] });
       else known.holders.push(member);
     }
-    const lacking = this.#request.mustBeAtAll
+    const lacking = this.#request.mustBeOnAllOwners
       ? this.#lackingIt(
           name,
           rows.map(({ member }) => member),

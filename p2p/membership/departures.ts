@@ -56,7 +56,7 @@ export class Departures {
    */
   leave(force: boolean): Outcome {
     if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
-    if (!force && !this.hasHeirs) {
+    if (!force && !this.hasSuccessors) {
       const message =
         "No member stays that could take over what this device keeps. Leaving by force keeps it in this device's data folder only.";
       return { kind: 'bad-request', code: 'BAD_REQUEST', message };
@@ -82,7 +82,7 @@ export class Departures {
         record && {
           ...this.#on.rowOf(record),
           isCurrent: () => roster.get(member) === known,
-          tell: () => this.#on.changed(roster.offer([record])),
+          apply: () => this.#on.changed(roster.offer([record])),
         }
       );
     };
@@ -125,12 +125,12 @@ export class Departures {
   /** Completes the departure once the new owners have all of this member's data. */
   handedOver(): void {
     if (!this.isLeaving) return;
-    if (this.hasHeirs) this.#depart();
+    if (this.hasSuccessors) this.#depart();
     else this.#stayIfFirst();
   }
 
   /** False if all members are leaving at once. The one with the lowest id then stays and takes over. */
-  get hasHeirs(): boolean {
+  get hasSuccessors(): boolean {
     return this.#successors().length > 0;
   }
 
@@ -146,7 +146,7 @@ export class Departures {
   /** The successors that are offline or still missing data. */
   waitingFor(): readonly MemberId[] {
     if (!this.isLeaving) return [];
-    const successors = this.hasHeirs ? this.#successors() : [this.#first()];
+    const successors = this.hasSuccessors ? this.#successors() : [this.#first()];
     return successors.filter(
       (member) =>
         member !== this.#team.self && (this.#team.liveness(member) !== 'alive' || this.lacking.includes(member)),
@@ -157,7 +157,7 @@ export class Departures {
    * Sends a removed member the proof of its removal, since it gets no other gossip. After leaving, sends this member's
    * final record instead.
    */
-  tell(member: MemberId): void {
+  notify(member: MemberId): void {
     const own = this.#team.departed === 'left' ? this.#team.roster.get(this.#team.self) : undefined;
     const news = own === undefined ? this.#team.roster.verdict(member) : [own];
     if (news.length > 0) sendRecords(this.#kernel, this.#team, member, news);

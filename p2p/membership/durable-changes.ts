@@ -18,7 +18,7 @@ export interface DurableChange {
   /** False if the state it was built from has changed. */
   readonly isCurrent: () => boolean;
   /** Applies and publishes the change. */
-  readonly tell: () => void;
+  readonly apply: () => void;
 }
 
 /** `refusal` is `undefined` if the change was applied or `make` produced none. */
@@ -71,7 +71,7 @@ export class DurableChanges {
     this.#kernel.commit([{ kind: 'meta', name: fact.row, bytes: fact.bytes }], (result) => {
       if (!result.ok) end({ kind: 'read-only', message: result.message });
       else if (fact.isCurrent()) {
-        fact.tell();
+        fact.apply();
         end(undefined);
       } else if (attempt < TRIES_MAX) this.#run(make, attempt + 1, end);
       else end({ kind: 'overloaded', message: 'others change the same thing again and again' });

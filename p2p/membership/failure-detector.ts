@@ -134,7 +134,7 @@ export class FailureDetector {
   }
 
   /** Refutes an older rumour with a heartbeat. Returns true if there was one. */
-  contradicted(member: MemberId, heartbeat: number): boolean {
+  refute(member: MemberId, heartbeat: number): boolean {
     const known = this.#rumours.get(member);
     return known !== undefined && known.heartbeat < heartbeat && this.#rumours.delete(member);
   }
@@ -180,12 +180,12 @@ export class FailureDetector {
   }
 
   /** Whether a reply from the member is outstanding. */
-  owesAnswer(member: MemberId): boolean {
+  hasOutstandingReply(member: MemberId): boolean {
     return this.#outstanding.has(member);
   }
 
   /** Whether a reply has been outstanding long enough to try a new connection. */
-  owesTooLong(member: MemberId, nowMs: number): boolean {
+  isReplyOverdue(member: MemberId, nowMs: number): boolean {
     const outstanding = this.#outstanding.get(member);
     if (outstanding === undefined) return false;
     const limitMs = Math.max(this.#config.suspectAfterMs, this.#silence.answerMs);
@@ -216,7 +216,7 @@ export class FailureDetector {
     const stretch = this.#stretch(this.#silence.connectedMs);
     if (silenceMs > this.#config.downAfterMs * stretch) return 'down';
     const isSilent = silenceMs > this.#config.suspectAfterMs * stretch;
-    return isSilent || (marks & DOUBTED) !== 0 || this.owesTooLong(member, nowMs) ? 'suspect' : 'alive';
+    return isSilent || (marks & DOUBTED) !== 0 || this.isReplyOverdue(member, nowMs) ? 'suspect' : 'alive';
   }
 
   #unconnectedLiveness(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {

@@ -20,7 +20,7 @@ export class Heartbeats {
   }
 
   /** The boot nonce of the member's latest heartbeat, or empty if there is none. */
-  lifeOf(member: MemberId): string {
+  bootOf(member: MemberId): string {
     return this.#boots[this.#slots.find(member) ?? -1] ?? '';
   }
 

@@ -4,7 +4,7 @@
  *     joining ──all its partitions are fetched──► up
  *     leaving ──all its data is handed off─────► left     see departures.ts
  */
-import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMINGS_A_BOOT } from '../bounds.ts';
+import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMES_PER_BOOT } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Outcome, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -27,8 +27,8 @@ import { decodeEach } from './decode-each.ts';
 import { Departures } from './departures.ts';
 import type { DurableChange } from './durable-changes.ts';
 import { DurableChanges } from './durable-changes.ts';
-import { addressesToTell } from './listen-addresses.ts';
-import { KeptNews } from './kept-news.ts';
+import { addressesToAdvertise } from './listen-addresses.ts';
+import { RecordPersister } from './record-persister.ts';
 import { decodeRecord, encodeRecord } from './member-record.ts';
 import type { PeerStatsSnapshot, PeerStats } from './peer-stats.ts';
 import { isPersonName } from './person-name.ts';
@@ -63,7 +63,7 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
 export type Naming = Pick<OwnProfile, 'name' | 'person'>;
 
 /** This member's membership status. */
-export interface MemberStanding {
+export interface MembershipState {
   readonly status: MemberStatus;
   /** This member's removal. Also `undefined` if it is out because its inviter had been removed. */
   readonly removal: Removal | undefined;
@@ -88,7 +88,7 @@ export const BUCKET_ROW = 'bucket/';
 export class LocalMember {
   readonly departures: Departures;
   readonly #durable: DurableChanges;
-  readonly #persister: KeptNews;
+  readonly #persister: RecordPersister;
   readonly #placement: PlacementUpdater;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -110,7 +110,7 @@ export class LocalMember {
     this.#profile = profile;
     this.#status = profile.firstStatus;
     this.#durable = new DurableChanges(kernel);
-    this.#persister = new KeptNews(kernel, () => this.#durable.isBusy || this.#declaring > 0);
+    this.#persister = new RecordPersister(kernel, () => this.#durable.isBusy || this.#declaring > 0);
     this.#placement = new PlacementUpdater(kernel, team);
     this.departures = new Departures(kernel, team, {
       status: () => this.#status,
@@ -133,7 +133,7 @@ export class LocalMember {
     // Take the status only from the local disk. Peers' records of this device may describe a different store.
     const own = records.find(({ member }) => member === self);
     this.#status = own?.said ?? this.#profile.firstStatus;
-    this.#listen = addressesToTell(own?.addresses ?? []);
+    this.#listen = addressesToAdvertise(own?.addresses ?? []);
     this.#team.roster.offer(records);
     this.#changed(this.#team.roster.offer(this.#profile.introduced));
     for (const member of this.#team.peers()) this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
@@ -181,7 +181,7 @@ export class LocalMember {
           row,
           bytes: encodeBucketRecord(record),
           isCurrent: () => buckets.get(bucket) === known,
-          tell: () => {
+          apply: () => {
             kept = buckets.merge(record) ? record : undefined;
             if (kept !== undefined) this.#persister.replaced(row);
           },
@@ -198,7 +198,7 @@ export class LocalMember {
   /** Publishes new listening addresses. */
   moved(listened: readonly string[]): void {
     const own = this.#team.roster.get(this.#team.self);
-    const addresses = addressesToTell(listened);
+    const addresses = addressesToAdvertise(listened);
     if (own === undefined || this.#team.departed !== undefined || own.addresses.join(' ') === addresses.join(' '))
       return;
     this.#listen = addresses;
@@ -210,7 +210,7 @@ export class LocalMember {
     if (!isFit(name, person))
       return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'no name of a device or of a person' };
     if (name === this.#profile.name && person === this.#profile.person) return { kind: 'renamed' };
-    if (this.#renamings >= RENAMINGS_A_BOOT)
+    if (this.#renamings >= RENAMES_PER_BOOT)
       return {
         kind: 'overloaded',
         message: 'the name was changed too often since the start; start this member again first',
@@ -242,7 +242,7 @@ export class LocalMember {
     return this.#team.departed ?? this.#status;
   }
 
-  standing(): MemberStanding {
+  standing(): MembershipState {
     const connected = this.#team.roster.all().filter(({ member }) => this.#team.detector.isConnected(member)).length;
     return { status: this.status, removal: this.#team.roster.get(this.#team.self)?.removal, connected };
   }
@@ -346,7 +346,7 @@ export class LocalMember {
       const { row, bytes } = rowOf(record);
       this.#persister.keep(row, bytes);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'member', member, status, incarnation } });
-      if (status === 'removed' && this.#team.detector.isConnected(member)) this.departures.tell(member);
+      if (status === 'removed' && this.#team.detector.isConnected(member)) this.departures.notify(member);
       if (member !== this.#team.self && this.#team.detector.lastHeardMs(member) === undefined) {
         this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
       }

@@ -76,7 +76,7 @@ export class LostStores {
   }
 
   /** Whether this device still has to sync with the owner. */
-  isUnheard(member: MemberId): boolean {
+  needsSync(member: MemberId): boolean {
     return this.#kept?.unheard.has(member) === true;
   }
 
@@ -97,7 +97,7 @@ export class LostStores {
    * @param before The previous ring.
    * @param after The ring derived from the current records.
    */
-  look(roster: Roster, before: Placement, after: Placement): void {
+  update(roster: Roster, before: Placement, after: Placement): void {
     const removed = new Set<MemberId>();
     for (const { member, status } of roster.records()) if (status === 'removed') removed.add(member);
     const kept = this.#kept ?? { ...NOTHING, removed };
@@ -139,7 +139,7 @@ export class LostStores {
    * Records a full sync with the owner.
    * @param since The revision at the start of the exchange.
    */
-  heard(member: MemberId, since: number): void {
+  markSynced(member: MemberId, since: number): void {
     const kept = this.#kept;
     if (kept === undefined || since !== this.revision || !kept.unheard.has(member)) return;
     this.#persist({ ...kept, unheard: new Set([...kept.unheard].filter((other) => other !== member)) });
@@ -149,7 +149,7 @@ export class LostStores {
    * Records a full sync with a member that had already settled these losses.
    * @param since The revision at the start of the exchange.
    */
-  heardAll(since: number): void {
+  markAllSynced(since: number): void {
     if (this.#kept !== undefined && since === this.revision && this.count > 0)
       this.#persist({ ...this.#kept, unheard: new Set() });
   }

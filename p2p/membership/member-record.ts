@@ -54,7 +54,7 @@ export function mergeRecords(a: MemberRecord, b: MemberRecord): MemberRecord {
 }
 
 /** Whether merging `offered` into `known` would change nothing. */
-export function saysAll(known: MemberRecord, offered: MemberRecord): boolean {
+export function subsumes(known: MemberRecord, offered: MemberRecord): boolean {
   return compareSaid(known, offered) >= 0 && weightierRemoval(known.removal, offered.removal) === known.removal;
 }
 

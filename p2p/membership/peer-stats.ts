@@ -51,12 +51,12 @@ export class PeerStats {
   start(): void {
     this.#kernel.after(ABOUT_EVERY_MS, () => {
       const next = this.#longestNotAsked();
-      if (next !== undefined) this.ask(next);
+      if (next !== undefined) this.query(next);
       this.start();
     });
   }
 
-  ask(member: MemberId): void {
+  query(member: MemberId): void {
     const seen = this.#of(member);
     seen.askedMs = this.#kernel.now.nowMs;
     const id = this.#kernel.request(member, 'quorum', { kind: 'about' }, (reply) => {

@@ -44,7 +44,7 @@ export class PlacementUpdater {
     const pending = soon.version === ring.version ? ring : changed(pendingPlacement, soon);
     const isSame = ring === placement && pending === pendingPlacement;
     if (!isSame && !isOwn && !this.#mayChange()) return;
-    if (team.departed === undefined) team.lostStores.look(team.roster, placement, ring);
+    if (team.departed === undefined) team.lostStores.update(team.roster, placement, ring);
     if (isSame) return;
     this.#team.placement = ring;
     this.#team.pendingPlacement = pending;

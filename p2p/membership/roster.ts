@@ -8,7 +8,7 @@ import type { Signer } from '../ports.ts';
 import type { MemberId, MemberRecord, MemberStatus, Team } from '../types.ts';
 import { isAuthentic, outlivesRemoval, removeMember } from './admission.ts';
 import { knownAdmissions } from './known-admissions.ts';
-import { decodeRecord, encodeRecord, mergeRecords, RECORD_BYTES_MAX, saysAll } from './member-record.ts';
+import { decodeRecord, encodeRecord, mergeRecords, RECORD_BYTES_MAX, subsumes } from './member-record.ts';
 
 /** The product targets 50 members; this limit only keeps a hostile peer from exhausting memory. */
 export const MEMBERS_MAX = 20_000;
@@ -120,7 +120,7 @@ export class Roster {
 
   #isNews(record: MemberRecord): boolean {
     const known = this.#records.get(record.member);
-    return known === undefined ? this.#records.size < MEMBERS_MAX : !saysAll(known, record);
+    return known === undefined ? this.#records.size < MEMBERS_MAX : !subsumes(known, record);
   }
 
   /** Rechecks that the record is new, since a batch may contain several for one member. */

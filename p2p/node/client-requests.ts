@@ -39,7 +39,7 @@ import { newWriteId, replyOf } from '../writes/put-forward.ts';
 import type { PutRequest } from '../writes/put-request.ts';
 import { isStrict } from '../writes/put-request.ts';
 import type { KeyBackups } from './key-backups.ts';
-import type { PartPace } from './part-pace.ts';
+import type { PartPacer } from './part-pacer.ts';
 
 export interface ClientParts {
   readonly gets: GetCoordinator;
@@ -55,7 +55,7 @@ export interface ClientParts {
   readonly confirmations: Confirmations;
   readonly mergePresence: MergePresence;
   readonly liveTyping: LiveTyping;
-  readonly pace: { readonly reads: PartPace; readonly writes: PartPace };
+  readonly pace: { readonly reads: PartPacer; readonly writes: PartPacer };
   /** Whether this device has yet to fetch the key's partition. */
   readonly owesKey: (ref: KeyRef) => boolean;
 }
@@ -96,7 +96,7 @@ export class ClientRequests {
     const isOfFile = 'bucket' in command && command.bucket === PARTS_BUCKET;
     // File requests make repair yield, but must not throttle other file parts.
     if (isOfFile) this.#kernel.foreground += 1;
-    else this.#kernel.servePeople();
+    else this.#kernel.markForeground();
     const reservation = new Reservation(weightOf(command), [this.#load]);
     const respond = (outcome: Outcome): void => {
       reservation.release();
@@ -147,12 +147,12 @@ export class ClientRequests {
       case 'say-merging':
         return respond({
           kind: 'merging',
-          by: this.#parts.mergePresence.say(this.#team.keyRef(command.bucket, command.key), command.isOn),
+          by: this.#parts.mergePresence.publish(this.#team.keyRef(command.bucket, command.key), command.isOn),
         });
       case 'say-typing':
         return respond({
           kind: 'typing',
-          windows: this.#parts.liveTyping.say(
+          windows: this.#parts.liveTyping.publish(
             this.#team.keyRef(command.bucket, command.key),
             command.window,
             command.unsaved,

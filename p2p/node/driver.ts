@@ -9,7 +9,7 @@ import type { Transfer } from '../handoff/partition-fetcher.ts';
 import type { Command, Notice, Outcome } from '../kernel/commands.ts';
 import type { Effect, Event, StoreAnswer, StoreFailure, StoreQuery, Token } from '../kernel/events.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
-import type { MemberSnapshot, OwnProfile, MemberStanding } from '../membership/local-member.ts';
+import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/local-member.ts';
 import { encodeRecords } from '../membership/roster.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Clock, Gate, Random, Signer, Store, Transport } from '../ports.ts';
@@ -155,7 +155,7 @@ export class Driver {
     return this.#node.members.snapshot();
   }
 
-  standing(): MemberStanding {
+  standing(): MembershipState {
     return this.#node.members.standing();
   }
 

@@ -58,7 +58,7 @@ import { ClientRequests } from './client-requests.ts';
 import type { CoreInit } from './core.ts';
 import { Core } from './core.ts';
 import { KeyBackups } from './key-backups.ts';
-import { PartPace } from './part-pace.ts';
+import { PartPacer } from './part-pacer.ts';
 import { PeerLimiter } from './peer-limiter.ts';
 
 export interface NodeInit extends CoreInit {
@@ -124,26 +124,28 @@ export class Node {
     this.#init = init;
     this.core = new Core(init);
     const { kernel, team, fencing, peerStats } = this.core;
-    const pace = { reads: new PartPace(kernel, 2), writes: new PartPace(kernel, 1) };
+    const pace = { reads: new PartPacer(kernel, 2), writes: new PartPacer(kernel, 1) };
     // Peers' parts get a separate pacer. With a shared one, two uploading members would each queue the other's copy
     // behind their own part.
-    this.peerLimiter = new PeerLimiter(kernel, new PartPace(kernel, 1));
+    this.peerLimiter = new PeerLimiter(kernel, new PartPacer(kernel, 1));
     const trees = new MerkleTrees(kernel, team);
     this.#merkleTrees = trees;
     const reserve = new DiskReserve(kernel, team);
     this.diskReserve = reserve;
     reserve.onSpace = () => {
-      for (const peer of team.alivePeers()) this.#versions.met(peer);
+      for (const peer of team.alivePeers()) this.#versions.peerConnected(peer);
       this.#takePart();
     };
     const replica: Replica = new Replica(kernel, team, fencing, reserve, {
       changed: (partition) => trees.changed(partition),
       damaged: (ref) => this.corruptionRepair.found(ref),
       replaced: (ref) => this.corruptionRepair.replaced(ref),
-      dropped: (seen) => this.#dotAllocator.gaveAway(seen),
+      dropped: (seen) => this.#dotAllocator.keyDropped(seen),
       arrived: (ref, object, isNew) => this.#versions.arrived(ref, object, isNew),
     });
-    this.#versions = new VersionTransfer(kernel, team, fencing, replica, (ref) => this.partitionFetcher.owesKey(ref));
+    this.#versions = new VersionTransfer(kernel, team, fencing, replica, (ref) =>
+      this.partitionFetcher.isKeyPending(ref),
+    );
     this.#versionOffers = new VersionOffers(kernel, team, this.#versions);
     this.#versionServer = new VersionServer(kernel, team, fencing);
     this.corruptionRepair = new CorruptionRepair(kernel, team, {
@@ -154,7 +156,7 @@ export class Node {
     this.scrub = new Scrub(kernel, team, { replica, corruptionRepair: this.corruptionRepair, trees });
     const greet = (peer: string): void => this.#gossip.contact(peer);
     const isHanding = (peer: string): boolean => this.#hintedHandoff.isHanding(peer);
-    const owes = (scope: Scope, partition: PartitionId): boolean => this.partitionFetcher.owes(scope, partition);
+    const owes = (scope: Scope, partition: PartitionId): boolean => this.partitionFetcher.isPending(scope, partition);
     this.#turns = new ExchangeTurns(kernel, team.self);
     this.antiEntropy = new AntiEntropy(kernel, team, fencing, {
       turns: this.#turns,
@@ -167,7 +169,7 @@ export class Node {
       isFetching: (scope, partition) => this.partitionFetcher.isFetching && owes(scope, partition),
     });
     team.lostStores.onLost = () => {
-      for (const peer of team.alivePeers()) this.antiEntropy.meet(peer);
+      for (const peer of team.alivePeers()) this.antiEntropy.scheduleRound(peer);
     };
     this.#dotAllocator = new DotAllocator(kernel);
     this.confirmations = new Confirmations(team);
@@ -199,7 +201,7 @@ export class Node {
       departures: this.members.departures,
       versions: this.#versionOffers,
     });
-    this.votes = new CollectionVotes(kernel, team, fencing, replica, (ref) => this.partitionFetcher.owesKey(ref));
+    this.votes = new CollectionVotes(kernel, team, fencing, replica, (ref) => this.partitionFetcher.isKeyPending(ref));
     this.tombstoneCollector = new TombstoneCollector(kernel, team, fencing, this.votes);
     this.#merkleServer = new MerkleServer(team, fencing, trees, {
       reserve,
@@ -219,7 +221,7 @@ export class Node {
     const firstCopies = new FirstCopies(kernel, this.partitionFetcher, replica);
     this.#replicaServer = new ReplicaServer(kernel, team, fencing, {
       replica,
-      fetch: (ref, done) => firstCopies.have(ref, done),
+      fetch: (ref, done) => firstCopies.ensureFetched(ref, done),
       damaged: (ref) => this.corruptionRepair.found(ref),
       given: (ref, object, from, done) => this.#versions.given(ref, object, from, done),
       hintQuota: this.hintQuota,
@@ -269,7 +271,7 @@ export class Node {
       mergePresence: this.mergePresence,
       liveTyping: this.#liveTyping,
       pace,
-      owesKey: (ref) => this.partitionFetcher.owesKey(ref),
+      owesKey: (ref) => this.partitionFetcher.isKeyPending(ref),
     });
   }
 
@@ -370,7 +372,7 @@ export class Node {
     this.#dotAllocator.renewActor();
     this.#merkleTrees.forgetAll();
     this.votes.forgetAll();
-    this.scrub.beginAnew();
+    this.scrub.restart();
   }
 
   #receive(from: string, message: Message): void {
@@ -378,13 +380,13 @@ export class Node {
     if (this.core.fencing.isQuarantined && !isGossip(message)) return;
     if (message.kind !== 'heartbeat') this.core.team.detector.heardDirectly(from, this.core.kernel.now.nowMs);
     if (this.#gossip.receive(from, message)) return;
-    if (this.#isOfExchange(message)) this.#turns.heard(from, message.kind.endsWith('-reply'));
+    if (this.#isOfExchange(message)) this.#turns.extend(from, message.kind.endsWith('-reply'));
     if (message.kind === 'replicate' && this.#isHint(message)) this.#turns.serve(from);
     if ('readEpoch' in message && this.core.fencing.epoch.isBefore(message.readEpoch))
       return this.#refuse(from, message);
     if (message.kind === 'probe') return this.core.kernel.send(from, 'quorum', { kind: 'probe-reply', id: message.id });
-    if (message.kind === 'merging') return this.mergePresence.heard(from, message);
-    if (message.kind === 'typing') return this.#liveTyping.heard(from, message);
+    if (message.kind === 'merging') return this.mergePresence.receive(from, message);
+    if (message.kind === 'typing') return this.#liveTyping.receive(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
     if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
     if (!isCounted(message)) return this.core.kernel.finishRequest(from, message);
@@ -396,7 +398,7 @@ export class Node {
    * turn open forever.
    */
   #isOfExchange(message: Message): boolean {
-    const given = message.kind === 'replicate-reply' ? this.core.kernel.asked(message.id) : message;
+    const given = message.kind === 'replicate-reply' ? this.core.kernel.pendingRequest(message.id) : message;
     if (given?.kind === 'replicate') return !given.asPrimary && given.standsFor === undefined;
     return (
       message.kind.startsWith('tree-') || message.kind.startsWith('fetch-keys') || message.kind.startsWith('versions')
@@ -494,7 +496,7 @@ export class Node {
   #takePart(): void {
     for (const peer of this.core.team.alivePeers()) {
       this.#hintedHandoff.drain(peer);
-      this.antiEntropy.meet(peer);
+      this.antiEntropy.scheduleRound(peer);
     }
     this.partitionFetcher.work();
   }
@@ -504,28 +506,28 @@ export class Node {
     const { now } = this.core.kernel;
     const { detector } = this.core.team;
     if (event.kind === 'connected' || event.kind === 'moved' || event.kind === 'disconnected')
-      this.partitionHandoff.met(member);
+      this.partitionHandoff.connectionChanged(member);
     switch (event.kind) {
       case 'connected':
-        if (!this.core.team.isPeer(member)) return this.members.departures.tell(member);
+        if (!this.core.team.isPeer(member)) return this.members.departures.notify(member);
         detector.connected(member, now.nowMs);
         this.members.address(member, event.address);
-        this.core.fencing.clones.met(member);
+        this.core.fencing.clones.peerConnected(member);
         this.#gossip.contact(member);
-        this.core.peerStats.ask(member);
+        this.core.peerStats.query(member);
         this.diskReserve.connected(member);
-        this.#versions.met(member);
-        this.#versionOffers.met(member);
+        this.#versions.peerConnected(member);
+        this.#versionOffers.peerConnected(member);
         this.#hintedHandoff.drain(member);
-        this.antiEntropy.meet(member);
+        this.antiEntropy.scheduleRound(member);
         this.partitionFetcher.work();
         break;
       case 'moving':
-        this.core.kernel.moving(member);
+        this.core.kernel.recordProgress(member);
         return;
       case 'moved':
         this.members.address(member, event.address);
-        this.core.kernel.askAgain(member);
+        this.core.kernel.resendRequestsTo(member);
         break;
       case 'disconnected':
         detector.disconnected(member);
@@ -542,10 +544,10 @@ export class Node {
         this.core.fencing.clonedMembers.set(member, now.nowMs);
         break;
       case 'refused-as-copy':
-        this.core.fencing.clones.seenCopy(`${member} sees two runs of this member`);
+        this.core.fencing.clones.markCloned(`${member} sees two runs of this member`);
         break;
     }
-    this.#gossip.liveness.lookAt(member);
+    this.#gossip.liveness.check(member);
   }
 
   #wake(): void {

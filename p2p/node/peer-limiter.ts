@@ -21,7 +21,7 @@ import { PARTS_BUCKET } from '../ports.ts';
 import type { MemberId } from '../types.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import { costOf } from '../wire/message.ts';
-import type { PartPace } from './part-pace.ts';
+import type { PartPacer } from './part-pacer.ts';
 import type { Grant } from './response-budget.ts';
 import { ResponseBudget } from './response-budget.ts';
 
@@ -32,13 +32,13 @@ const REST_MS = 25;
 
 export class PeerLimiter {
   readonly #kernel: Kernel;
-  readonly #pace: PartPace;
+  readonly #pace: PartPacer;
   /** Contains only accounts with requests in progress. */
   readonly #loads = new Map<string, Usage>();
   readonly #all: Usage = { requests: 0, bytes: 0 };
   readonly #budget: ResponseBudget;
 
-  constructor(kernel: Kernel, pace: PartPace) {
+  constructor(kernel: Kernel, pace: PartPacer) {
     this.#kernel = kernel;
     this.#pace = pace;
     this.#budget = new ResponseBudget(kernel);
@@ -65,7 +65,7 @@ export class PeerLimiter {
     const reservation = new Reservation(bytes, [load, this.#all], () => {
       if (load.requests === 0) this.#loads.delete(name);
     });
-    if (account === 'people') this.#kernel.servePeople();
+    if (account === 'people') this.#kernel.markForeground();
     let grant: Grant | undefined;
     let endPart: (() => void) | undefined;
     let isDone = false;
@@ -78,8 +78,8 @@ export class PeerLimiter {
       endPart?.();
     };
     const rested: Answer = (reply) => {
-      grant?.is(objectBytesIn(reply));
-      if (this.#kernel.servesPeople) this.#kernel.after(REST_MS, () => respond(reply));
+      grant?.resize(objectBytesIn(reply));
+      if (this.#kernel.isServingForeground) this.#kernel.after(REST_MS, () => respond(reply));
       else respond(reply);
     };
     const run = (): void => this.#run(from, reservation, () => work(isScan ? rested : respond), respond);

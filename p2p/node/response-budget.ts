@@ -19,7 +19,7 @@ export interface BudgetBounds {
 /** The reservation for one reply. */
 export interface Grant {
   /** Adjusts the reservation once the reply's size is known. */
-  is(bytes: number): void;
+  resize(bytes: number): void;
   end(): void;
 }
 
@@ -99,7 +99,7 @@ export class ResponseBudget {
     peer.answers += 1;
     this.#answers += 1;
     return {
-      is: (known) => {
+      resize: (known) => {
         if (isOver) return;
         grow(known - bytes);
         this.#grantWaiting();

@@ -14,14 +14,14 @@ const VERSION = 1;
 export const PAIRING_FRAME_BYTES_MAX = INVITE_BYTES_MAX + 16;
 
 /** The joining device's self-reported names. */
-export interface Asker {
+export interface JoinerNames {
   /** The device's name. */
   readonly name: string;
   /** The device's user name, or empty. */
   readonly person: string;
 }
 
-export interface Request extends Asker {
+export interface Request extends JoinerNames {
   readonly commitment: Uint8Array;
 }
 

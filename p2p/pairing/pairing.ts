@@ -19,7 +19,7 @@ import { MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { MemberId } from '../types.ts';
 import { decodeAnswer, decodeRequest, encodeAnswer, encodeRequest, NONCE_BYTES } from './messages.ts';
-import type { Asker, Refusal } from './messages.ts';
+import type { JoinerNames, Refusal } from './messages.ts';
 
 /** The two peer ids, as authenticated by the encrypted connection. */
 export interface Ends {
@@ -46,7 +46,7 @@ export class PairingJoiner {
   readonly opening: Uint8Array;
   #isComparing = false;
 
-  constructor(init: SideInit, asker: Asker) {
+  constructor(init: SideInit, asker: JoinerNames) {
     this.#init = init;
     this.opening = encodeRequest({ ...asker, commitment: commitmentTo(init.nonce, init) });
   }
@@ -67,13 +67,13 @@ export type MemberStep =
   /** Send the frame, if this device is allowed to pair. */
   | { readonly kind: 'asked'; readonly say: Uint8Array }
   /** Display `digest` as words until the user decides. */
-  | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly asker: Asker }
+  | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly asker: JoinerNames }
   | { readonly kind: 'broken' };
 
 interface Asked {
   readonly request: Uint8Array;
   readonly commitment: Uint8Array;
-  readonly asker: Asker;
+  readonly asker: JoinerNames;
 }
 
 export class PairingMember {

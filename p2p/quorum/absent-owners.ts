@@ -39,7 +39,7 @@ function mayHaveWithLost(
 ): boolean {
   // Data that this device has synced from an owner counts only if this device is among the repliers.
   const speaksForOthers = primaries.includes(self) && !silent.includes(self);
-  const unheard = speaksForOthers ? silent.filter((member) => lostStores.isUnheard(member)).length : silent.length;
+  const unheard = speaksForOthers ? silent.filter((member) => lostStores.needsSync(member)).length : silent.length;
   const copies = n === 'all' ? lostStores.machines : Math.min(n, lostStores.machines);
   return unheard > 0 && unheard + lostStores.count >= quorumSize(w, copies);
 }

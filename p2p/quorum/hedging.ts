@@ -33,7 +33,7 @@ export interface Hedged {
 }
 
 export interface HedgeSteps<R> {
-  readonly ask: (request: R, fallback: Target) => void;
+  readonly send: (request: R, fallback: Target) => void;
   /** Called after each round of hedging. */
   readonly hedged: (request: R) => void;
   readonly evaluate: (request: R) => void;
@@ -93,11 +93,11 @@ export class Hedging<R extends Hedged> {
     } = request;
     const list = this.#team.preferenceList(ref);
     const primary = tally.primaryOf(silent);
-    if (!sloppy || primary === undefined || !list.primaries.includes(primary) || tally.isStoodFor(primary)) return;
+    if (!sloppy || primary === undefined || !list.primaries.includes(primary) || tally.hasFallback(primary)) return;
     const member = list.fallbacks.find((other) => !tally.has(other) && this.#team.liveness(other) === 'alive');
     if (member === undefined) return;
     const fallback: Target = { member, role: 'fallback', standsFor: primary };
     tally.add(fallback);
-    this.#steps.ask(request, fallback);
+    this.#steps.send(request, fallback);
   }
 }

@@ -102,7 +102,7 @@ export class Tally {
   }
 
   /** Whether the primary has a fallback that is neither failed nor lagging. */
-  isStoodFor(primary: MemberId): boolean {
+  hasFallback(primary: MemberId): boolean {
     return this.#entries.some(
       ({ target, state }) =>
         target.standsFor === primary && (state === 'answered' || (state === 'awaited' && !this.#isLagging(target))),

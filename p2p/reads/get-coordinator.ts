@@ -86,12 +86,12 @@ interface Get {
   /** The local copy, if this device has one that does not count towards the quorum. */
   own: KeyObject | undefined;
   /** Progress of the check for a local copy. Already `over` if this device is a target. */
-  look: 'not begun' | 'under way' | 'over';
+  localCheck: 'not begun' | 'under way' | 'over';
   strays: readonly StrayCopy[];
   search: 'not begun' | 'under way' | 'over';
   stopSearch: () => void;
   /** Progress of the wait for silent owners, before the key is reported as missing. */
-  patience: 'not begun' | 'under way' | 'over';
+  ownerWait: 'not begun' | 'under way' | 'over';
 }
 
 export class GetCoordinator {
@@ -108,7 +108,7 @@ export class GetCoordinator {
     this.#fencing = fencing;
     this.#parts = parts;
     this.#hedging = new Hedging(kernel, team, {
-      ask: (get, { member }) => this.#query(get, member, false),
+      send: (get, { member }) => this.#query(get, member, false),
       hedged: (get) => this.#fetchUnseen(get),
       evaluate: (get) => this.#evaluate(get),
       wantsAll: false,
@@ -140,11 +140,11 @@ export class GetCoordinator {
       isHedged: false,
       readEpoch: this.#fencing.epoch.readEpoch,
       own: undefined,
-      look: tally.isOutstanding(this.#team.self) ? 'over' : 'not begun',
+      localCheck: tally.isOutstanding(this.#team.self) ? 'over' : 'not begun',
       strays: [],
       search: 'not begun',
       stopSearch: () => undefined,
-      patience: 'not begun',
+      ownerWait: 'not begun',
     };
     get.timers.push(this.#kernel.after(request.timeoutMs, () => this.#settle(get)));
     if (spare.length > 0) get.timers.push(this.#kernel.after(SPARE_AFTER_MS, () => this.#querySpare(get)));
@@ -298,9 +298,9 @@ export class GetCoordinator {
   #judgeMissing(get: Get, kept: KeyObject, isSure: boolean): void {
     const { isThorough, acceptsMiss } = get.request;
     const isVouched = isSure || (acceptsMiss && this.#evidence(get) >= get.tally.needed);
-    if ((isThorough || get.patience !== 'over') && this.#awaitsOwner(get)) this.#waitForOwners(get);
+    if ((isThorough || get.ownerWait !== 'over') && this.#awaitsOwner(get)) this.#waitForOwners(get);
     else if (this.#hasUnseenCopy(get)) return;
-    else if (get.look !== 'over') this.#checkLocal(get);
+    else if (get.localCheck !== 'over') this.#checkLocal(get);
     else if (isVouched && this.#isWhole(get)) this.#answer(get, this.#withStrays(get, kept));
     else if (get.search !== 'over') this.#searchStrays(get);
     else if (isVouched || showsValue(this.#team, get.request.ref, this.#withStrays(get, kept)))
@@ -341,13 +341,13 @@ export class GetCoordinator {
 
   /** Waits only as long as a probe takes, so that one slow disk does not delay every read of a missing key. */
   #waitForOwners(get: Get): void {
-    if (get.patience !== 'not begun') return;
-    get.patience = 'under way';
+    if (get.ownerWait !== 'not begun') return;
+    get.ownerWait = 'under way';
     const { config, now } = this.#kernel;
     const untilMs = get.startedMs + config.hedgeAfterMs + config.probeTimeoutMs;
     get.timers.push(
       this.#kernel.after(Math.max(0, untilMs - now.nowMs), () => {
-        get.patience = 'over';
+        get.ownerWait = 'over';
         this.#evaluate(get);
       }),
     );
@@ -367,11 +367,11 @@ export class GetCoordinator {
 
   /** Checks the local store, which may have a fallback copy for an owner whose disk refused the write. */
   #checkLocal(get: Get): void {
-    if (get.look !== 'not begun') return;
-    get.look = 'under way';
+    if (get.localCheck !== 'not begun') return;
+    get.localCheck = 'under way';
     const end = (): void => {
-      if (get.look === 'over') return;
-      get.look = 'over';
+      if (get.localCheck === 'over') return;
+      get.localCheck = 'over';
       this.#evaluate(get);
     };
     // Do not wait for a stalled disk.
@@ -515,7 +515,7 @@ export class GetCoordinator {
       .filter(({ member, role }) => role === 'primary' && get.hashes.get(member) !== merged)
       .map(({ member }) => member);
     if (behind.length === 0) return;
-    this.#parts.readRepair.give(behind, { ref, bytes: encodeObject(object), readEpoch });
+    this.#parts.readRepair.repair(behind, { ref, bytes: encodeObject(object), readEpoch });
   }
 
   #merged(get: Get): KeyObject {

@@ -24,8 +24,8 @@ import { EMPTY_OBJECT } from '../causality/key-object.ts';
 import { decodeSibling, encodeSibling, readContext, writeContext } from '../causality/object-codec.ts';
 import { distinctWrites, isSameWrite, onePerWrite } from '../causality/replaced-writes.ts';
 import type { StoredSibling } from '../causality/sibling.ts';
-import { stoodUntil } from '../causality/standing.ts';
-import { isExplained, unbrokenOf } from '../causality/unbroken.ts';
+import { currentUntil } from '../causality/current-until.ts';
+import { hasKnownParents, gaplessPrefix } from '../causality/gapless-history.ts';
 import { newestFirst } from '../causality/version-order.ts';
 import type { Command, EarlierVersion, HistoryOutcome, Refusal } from '../kernel/commands.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
@@ -316,7 +316,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   const all = [...byDot.values()];
   const chain = onePerWrite(earlier);
   const versions = chain.map((version, index): EarlierVersion => {
-    const until = stoodUntil(
+    const until = currentUntil(
       version,
       [...siblings, ...chain.slice(0, index)],
       all,
@@ -334,7 +334,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
     kind: 'history',
     context: tokenOfReading(team, ref, reading),
     versions,
-    unbroken: onePerWrite(unbrokenOf(siblings, earlier, all)).length,
+    unbroken: onePerWrite(gaplessPrefix(siblings, earlier, all)).length,
     replies: reading.replies.map(({ member, role }) => ({ member, role })),
     silent,
     isWhole: [...answers.values()].every(({ isWhole }) => isWhole),
@@ -362,7 +362,7 @@ function mergeOf(
     merged.map((version) => version.seen),
     versions,
   );
-  if (merged.length < 2 || base === undefined || !isExplained(only, versions)) return undefined;
+  if (merged.length < 2 || base === undefined || !hasKnownParents(only, versions)) return undefined;
   const context = tokenOf(team, ref, {
     context: unionOf(merged.map(({ seen, dot }) => withWrite(seen, dot))),
     siblings: merged,

@@ -143,7 +143,7 @@ export class AntiEntropy {
    * Schedules a background round with a peer that came online. It waits for hinted handoff, which makes much of the
    * comparison unnecessary.
    */
-  meet(peer: MemberId): void {
+  scheduleRound(peer: MemberId): void {
     this.#compareLater(peer, 'everything');
   }
 
@@ -186,14 +186,14 @@ export class AntiEntropy {
     const { lostStores } = this.#team;
     if (lostStores.count === 0) return;
     const keepsAll = this.#team.keepsAll('all');
-    if (keepsAll && isWhole && hadAll) return lostStores.heardAll(losses);
+    if (keepsAll && isWhole && hadAll) return lostStores.markAllSynced(losses);
     if (keepsAll && isWhole) this.#queryLostStores(peer, losses);
-    if (!lostStores.isUnheard(peer)) return;
+    if (!lostStores.needsSync(peer)) return;
     if (!keepsAll) {
       const unheard = [...lostStores.unheard];
       if (unheard.every((member) => this.#parts.isSettled(member)))
-        for (const member of unheard) lostStores.heard(member, losses);
-    } else if (isWhole) lostStores.heard(peer, losses);
+        for (const member of unheard) lostStores.markSynced(member, losses);
+    } else if (isWhole) lostStores.markSynced(peer, losses);
     else this.#compareLater(peer, 'of-all');
   }
 

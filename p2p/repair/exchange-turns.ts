@@ -56,7 +56,7 @@ export class ExchangeTurns {
    * @param isAnswer Whether the message is a reply. Replies from an initiating peer concern something else, such as a
    * hint.
    */
-  heard(peer: MemberId, isAnswer: boolean): void {
+  extend(peer: MemberId, isAnswer: boolean): void {
     if (this.#peer === peer && this.isBusy && !(isAnswer && this.#isServing)) this.#heardMs = this.#kernel.now.nowMs;
   }
 

@@ -75,7 +75,7 @@ export class KeyRepair {
   }
 
   repair(request: RepairRequest, done: () => void): void {
-    const { keysInFetch, fetches, pushes } = this.#kernel.servesPeople ? THROTTLED : FULL_SPEED;
+    const { keysInFetch, fetches, pushes } = this.#kernel.isServingForeground ? THROTTLED : FULL_SPEED;
     const wasRefused = (difference: Difference): boolean => this.#replica.reserve.wasRefused(stateOf(difference));
     for (const difference of request.takes.filter(wasRefused)) request.onKey(difference, false);
     const takes = request.takes.filter((difference) => !wasRefused(difference));

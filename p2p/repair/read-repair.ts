@@ -31,7 +31,7 @@ export class ReadRepair {
     this.#replica = replica;
   }
 
-  give(behind: readonly MemberId[], repaired: Repaired): void {
+  repair(behind: readonly MemberId[], repaired: Repaired): void {
     const { ref, bytes, readEpoch } = repaired;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'read-repair', key: ref.key, members: behind } });
     for (const member of behind) {

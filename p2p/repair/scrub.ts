@@ -69,7 +69,7 @@ export class Scrub {
     const row = remembered.find(({ name }) => name === SCRUB_ROW);
     if (row !== undefined) this.#restore(row.bytes);
     if (this.#kernel.identity.hasLost ?? false) {
-      this.beginAnew();
+      this.restart();
       return;
     }
     const { scrubIntervalMs, scrubRestMs } = this.#kernel.config;
@@ -79,7 +79,7 @@ export class Scrub {
   }
 
   /** Starts a new pass to find lost rows. This is persisted, since the pass may outlast the process. */
-  beginAnew(): void {
+  restart(): void {
     [this.#place, this.finishedMs] = [undefined, undefined];
     this.#checked = new Set();
     this.#checkpoint();

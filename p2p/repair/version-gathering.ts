@@ -5,7 +5,7 @@
 import type { CausalContext } from '../causality/causal-context.ts';
 import { sameDot } from '../causality/dot.ts';
 import { decodeSibling } from '../causality/object-codec.ts';
-import { isExplained } from '../causality/unbroken.ts';
+import { hasKnownParents } from '../causality/gapless-history.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
@@ -14,7 +14,7 @@ import type { AddedVersion } from '../ports.ts';
 import { decodeStored } from '../replica/object-summary.ts';
 import type { Dot, KeyRef, MemberId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, VERSIONS_IN_REPLY } from '../wire/limits.ts';
-import type { KnownQuestion } from './known-question.ts';
+import type { SupportProbe } from './support-probe.ts';
 
 /** Most peers to query per key. More would mostly return duplicates. */
 const SOURCES_MAX = 3;
@@ -48,10 +48,10 @@ interface Gathering {
 export class VersionGathering {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #peers: KnownQuestion;
+  readonly #peers: SupportProbe;
   readonly #miss: Missed;
 
-  constructor(kernel: Kernel, team: TeamState, peers: KnownQuestion, miss: Missed) {
+  constructor(kernel: Kernel, team: TeamState, peers: SupportProbe, miss: Missed) {
     this.#kernel = kernel;
     this.#team = team;
     this.#peers = peers;
@@ -76,7 +76,7 @@ export class VersionGathering {
       () => {
         const asked = new Map<MemberId, KeyRef[]>();
         const lacking = arrivals.filter(({ ref }) => all.known.has(ref.id));
-        if (from !== undefined && this.#peers.isKnownTo(from) === false)
+        if (from !== undefined && this.#peers.isSupportedBy(from) === false)
           this.#miss(
             from,
             lacking.map(({ ref }) => ref),
@@ -89,7 +89,7 @@ export class VersionGathering {
             for (const owner of this.#otherOwners(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
         }
         // Probe all sources in parallel, since each may run an older release.
-        for (const source of asked.keys()) this.#peers.ask(source);
+        for (const source of asked.keys()) this.#peers.probe(source);
         forEachLimit(
           [...asked],
           1,
@@ -120,7 +120,7 @@ export class VersionGathering {
         const isWhole =
           !this.#team.isLatestOnly(ref.bucket) &&
           seen.length > 0 &&
-          seen.every((one) => isExplained({ seen: one }, [...current, ...versions]));
+          seen.every((one) => hasKnownParents({ seen: one }, [...current, ...versions]));
         if (!isWhole)
           known.set(
             ref.id,
@@ -135,7 +135,7 @@ export class VersionGathering {
   #sources({ ref, isNew }: Arrival, from: MemberId | undefined): readonly MemberId[] {
     const owners = this.#otherOwners(ref).filter((owner) => this.#team.liveness(owner) === 'alive');
     const sources = from === undefined ? owners : isNew ? [...new Set([from, ...owners])] : [from];
-    return sources.filter((source) => this.#peers.isKnownTo(source) !== false).slice(0, SOURCES_MAX);
+    return sources.filter((source) => this.#peers.isSupportedBy(source) !== false).slice(0, SOURCES_MAX);
   }
 
   #otherOwners({ bucket, partition }: KeyRef): readonly MemberId[] {
@@ -149,7 +149,7 @@ export class VersionGathering {
       done();
       return;
     }
-    this.#peers.whenHeard(source, (isKnown) => {
+    this.#peers.whenProbed(source, (isKnown) => {
       if (isKnown) this.#request(source, refs, all, done);
       else {
         this.#miss(source, refs);

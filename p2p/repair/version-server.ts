@@ -62,7 +62,7 @@ export class VersionServer {
       },
       () => {
         // The peer answers our offer only after fetching these, so this counts as progress.
-        if (versions.length > 0) this.#kernel.moving(from);
+        if (versions.length > 0) this.#kernel.recordProgress(from);
         respond(
           isWhole || versions.length > 0 ? { kind: 'versions-reply', id, versions, isWhole, readEpoch } : undefined,
         );

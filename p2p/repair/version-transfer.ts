@@ -19,8 +19,8 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, OBJECTS_AT_ONCE } from '../wire/limits.ts';
-import { KnownQuestion } from './known-question.ts';
-import { OwedVersions } from './owed-versions.ts';
+import { SupportProbe } from './support-probe.ts';
+import { PendingVersions } from './pending-versions.ts';
 import { type Arrival, VersionGathering } from './version-gathering.ts';
 
 /**
@@ -50,8 +50,8 @@ export class VersionTransfer {
   readonly #fencing: Fencing;
   readonly #replica: Replica;
   readonly #owesKey: (ref: KeyRef) => boolean;
-  readonly #peers: KnownQuestion;
-  readonly #owed: OwedVersions;
+  readonly #peers: SupportProbe;
+  readonly #owed: PendingVersions;
   /** By key and source. */
   readonly #waiting = new Map<string, Waiting>();
   /**
@@ -67,15 +67,15 @@ export class VersionTransfer {
     this.#fencing = fencing;
     this.#replica = replica;
     this.#owesKey = owesKey;
-    this.#owed = new OwedVersions(kernel, team);
-    this.#peers = new KnownQuestion(
+    this.#owed = new PendingVersions(kernel, team);
+    this.#peers = new SupportProbe(
       kernel,
       { kind: 'versions', keys: [] },
       {
         withinMs: KNOWN_WITHIN_MS,
-        heard: (peer, isKnown) => {
+        onResult: (peer, isKnown) => {
           if (isKnown) this.#retryMissed(peer);
-          else this.#peers.askLater(peer);
+          else this.#peers.probeLater(peer);
         },
       },
     );
@@ -89,9 +89,9 @@ export class VersionTransfer {
   }
 
   /** Call when a peer connects. It may now run a different release, so missed fetches trigger a new probe. */
-  met(peer: MemberId): void {
+  peerConnected(peer: MemberId): void {
     this.#peers.forget(peer);
-    if ([...this.#missed.values()].some(({ from }) => from === peer)) this.#peers.ask(peer);
+    if ([...this.#missed.values()].some(({ from }) => from === peer)) this.#peers.probe(peer);
   }
 
   /** Requeues the fetches that failed for this peer. */
@@ -169,7 +169,7 @@ export class VersionTransfer {
       isDone = true;
     };
     const checkDeadline = (): void => {
-      const leftMs = Math.max(startMs, this.#kernel.movingMs(peer)) + SOURCE_WAIT_MS - this.#kernel.now.nowMs;
+      const leftMs = Math.max(startMs, this.#kernel.lastProgressMs(peer)) + SOURCE_WAIT_MS - this.#kernel.now.nowMs;
       if (leftMs > 0) timer = this.#kernel.after(leftMs, checkDeadline);
       else finish(false);
     };
@@ -187,7 +187,7 @@ export class VersionTransfer {
    * return.
    */
   #miss(source: MemberId, refs: readonly KeyRef[]): void {
-    if (refs.length > 0) this.#peers.askLater(source);
+    if (refs.length > 0) this.#peers.probeLater(source);
     this.#owed.add(source, refs);
     for (const ref of refs) {
       const [oldest] = this.#missed.keys();

@@ -20,7 +20,7 @@ import { RING_STEPS } from './position.ts';
 import { PriceTree } from './price-tree.ts';
 
 /** A member encountered on a partition's walk around the ring. */
-export interface Meeting {
+export interface Candidate {
   /** Index into the bounds. */
   readonly member: number;
   /**
@@ -51,7 +51,7 @@ interface Step {
 
 /** @param first The unbounded assignment: `copies` ranks for each partition. */
 export function boundLoads(
-  walks: readonly (readonly Meeting[])[],
+  walks: readonly (readonly Candidate[])[],
   first: readonly Holders[],
   bounds: readonly Bounds[],
 ): readonly Holders[] {
@@ -86,7 +86,7 @@ interface Keeper {
 
 class BoundedLoads {
   readonly holders: number[][];
-  readonly #walks: readonly (readonly Meeting[])[];
+  readonly #walks: readonly (readonly Candidate[])[];
   readonly #bounds: readonly Bounds[];
   /** The cost of a copy, by partition and then rank. */
   readonly #costs: readonly Float64Array[];
@@ -97,7 +97,7 @@ class BoundedLoads {
   /** The average number of copies per member. */
   readonly #share: number;
 
-  constructor(walks: readonly (readonly Meeting[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
+  constructor(walks: readonly (readonly Candidate[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
     this.#walks = walks;
     this.#bounds = bounds;
     this.holders = first.map((ranks) => [...ranks]);

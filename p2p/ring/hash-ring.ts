@@ -13,7 +13,7 @@ export interface VirtualNode {
 }
 
 /** A member's failure domains. Copies go to distinct machines, and to distinct zones if there are enough. */
-export interface Seat {
+export interface FailureDomain {
   readonly machine: MachineId;
   readonly zone: string | undefined;
 }
@@ -41,7 +41,7 @@ export function ownerIndex(ring: HashRing, position: bigint): number {
 export function walk(
   ring: HashRing,
   position: bigint,
-  seats: ReadonlyMap<MemberId, Seat>,
+  seats: ReadonlyMap<MemberId, FailureDomain>,
   limit: number,
 ): readonly VirtualNode[] {
   const start = ownerIndex(ring, position);
@@ -63,7 +63,7 @@ export function walk(
  */
 export function preferZones(
   nodes: readonly VirtualNode[],
-  seats: ReadonlyMap<MemberId, Seat>,
+  seats: ReadonlyMap<MemberId, FailureDomain>,
   n: number,
 ): readonly VirtualNode[] {
   const zones = new Set<string>();

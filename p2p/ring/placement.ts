@@ -9,7 +9,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../bytes/bytes.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { MemberId, PartitionId } from '../types.ts';
-import type { Bounds, Holders, Meeting } from './bounded-loads.ts';
+import type { Bounds, Holders, Candidate } from './bounded-loads.ts';
 import { boundLoads } from './bounded-loads.ts';
 import { fairShares } from './fair-share.ts';
 import type { HashRing, VirtualNode } from './hash-ring.ts';
@@ -111,7 +111,7 @@ export class Placement {
     return this.#hasZones ? preferZones(met, this.#domains, copies) : met;
   }
 
-  #candidates(met: readonly VirtualNode[], partition: PartitionId): readonly Meeting[] {
+  #candidates(met: readonly VirtualNode[], partition: PartitionId): readonly Candidate[] {
     const end = partitionEnd(partition, this.partitions);
     return met.map(({ member, token }) => {
       const seat = this.#domains.get(member);

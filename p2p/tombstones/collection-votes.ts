@@ -28,7 +28,7 @@ import type { MessageOf } from '../wire/message.ts';
 import { StorePurges } from './store-purges.ts';
 import type { Watch } from './store-purges.ts';
 
-export type ReapQuestion = Omit<MessageOf<'reap'>, 'kind' | 'id'>;
+export type CollectionProposal = Omit<MessageOf<'reap'>, 'kind' | 'id'>;
 
 /** The indexes of the proposed keys that this member agrees to. */
 export type Consent = readonly number[];
@@ -74,7 +74,7 @@ export class CollectionVotes {
     kernel.onBatch = (batch) => this.#watch(batch);
   }
 
-  answer(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
+  answer(from: MemberId, proposal: CollectionProposal, done: (consent: Consent) => void): void {
     if (!this.#isFit(proposal)) {
       done([]);
       return;
@@ -90,7 +90,7 @@ export class CollectionVotes {
   }
 
   /** Voting requires that neither side is stale or behind, and that both see the same members. */
-  #isFit({ team, readEpoch, minEpoch }: ReapQuestion): boolean {
+  #isFit({ team, readEpoch, minEpoch }: CollectionProposal): boolean {
     const { departed } = this.#team;
     const { clones } = this.#fencing;
     const isHere = departed === undefined && !this.#fencing.isQuarantined && !clones.isStale;
@@ -102,7 +102,7 @@ export class CollectionVotes {
     );
   }
 
-  #hold(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
+  #hold(from: MemberId, proposal: CollectionProposal, done: (consent: Consent) => void): void {
     const { now } = this.#kernel;
     const { epoch: readEpoch } = this.#fencing;
     const { epoch, keys } = proposal;
@@ -135,7 +135,7 @@ export class CollectionVotes {
         else {
           readEpoch.raise(epoch, (isDurable) => {
             const consent = isDurable ? this.#mark(from, proposal, found, 'isHeld') : [];
-            readEpoch.proofs.showOwn(from);
+            readEpoch.proofs.sendOwn(from);
             this.#purges.later();
             done(consent);
           });
@@ -144,7 +144,7 @@ export class CollectionVotes {
     });
   }
 
-  #seal(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
+  #seal(from: MemberId, proposal: CollectionProposal, done: (consent: Consent) => void): void {
     const { now, config } = this.#kernel;
     const { epoch } = this.#fencing;
     const quiet = this.#validVotes(from, proposal, ({ isHeld, watch, heldMs, team }) => {
@@ -164,7 +164,7 @@ export class CollectionVotes {
     return [...this.#votes.values()].flatMap(({ isHeld, watch }) => (isHeld && !watch.isPurged ? [watch] : []));
   }
 
-  #drop(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
+  #drop(from: MemberId, proposal: CollectionProposal, done: (consent: Consent) => void): void {
     const gone: number[] = [];
     let keys = 0;
     const mayGo = new Set(this.#validVotes(from, proposal, (vote) => this.mayGo(vote)));
@@ -213,7 +213,7 @@ export class CollectionVotes {
   }
 
   /** The indexes of the keys whose vote is still valid. */
-  #validVotes(from: MemberId, { keys, epoch }: ReapQuestion, holds: (vote: Vote) => boolean): Consent {
+  #validVotes(from: MemberId, { keys, epoch }: CollectionProposal, holds: (vote: Vote) => boolean): Consent {
     return [...keys.entries()].flatMap(([number, key]) => {
       const vote = this.#votes.get(this.#refOf(key).id);
       const isSame = vote !== undefined && vote.by === from && vote.epoch === epoch && bytesEqual(vote.hash, key.hash);
@@ -221,7 +221,7 @@ export class CollectionVotes {
     });
   }
 
-  #mark(from: MemberId, proposal: ReapQuestion, found: Consent, mark: 'isHeld' | 'isSealed'): Consent {
+  #mark(from: MemberId, proposal: CollectionProposal, found: Consent, mark: 'isHeld' | 'isSealed'): Consent {
     const valid = new Set(this.#validVotes(from, proposal, () => true));
     const marked = found.filter((number) => valid.has(number));
     for (const number of marked) {
@@ -233,7 +233,7 @@ export class CollectionVotes {
   }
 
   /** Checks each key under its lock, and checks for hints. */
-  #check({ keys }: ReapQuestion, numbers: Consent, done: (found: Consent) => void): void {
+  #check({ keys }: CollectionProposal, numbers: Consent, done: (found: Consent) => void): void {
     const found: number[] = [];
     forEachLimit(
       numbers,

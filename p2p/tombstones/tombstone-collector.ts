@@ -24,7 +24,7 @@ import type { DeletionNote } from '../ports.ts';
 import { decodeStored } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_REAP } from '../wire/limits.ts';
-import type { Consent, ReapQuestion, CollectionVotes } from './collection-votes.ts';
+import type { Consent, CollectionProposal, CollectionVotes } from './collection-votes.ts';
 import { teamOf } from './collection-votes.ts';
 
 /** Deletion marks scanned per step. They contain no values. */
@@ -43,7 +43,7 @@ export interface CollectionSnapshot {
   readonly blockedBy: readonly MemberId[];
 }
 
-type Keys = ReapQuestion['keys'];
+type Keys = CollectionProposal['keys'];
 
 export class TombstoneCollector {
   readonly #kernel: Kernel;
@@ -228,18 +228,18 @@ export class TombstoneCollector {
   /** Yields `undefined` if there is no reply. */
   #requestVote(
     member: MemberId,
-    phase: ReapQuestion['phase'],
+    phase: CollectionProposal['phase'],
     epoch: number,
     keys: Keys,
     done: (consent: Consent | undefined) => void,
   ): void {
     const { readEpoch, minEpoch } = this.#fencing.epoch;
-    const proposal: ReapQuestion = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
+    const proposal: CollectionProposal = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
     if (member === this.#team.self) {
       this.#votes.answer(member, proposal, done);
       return;
     }
-    if (phase === 'seal') this.#fencing.epoch.proofs.show(member, 'bulk');
+    if (phase === 'seal') this.#fencing.epoch.proofs.sendAll(member, 'bulk');
     requestWithRetry(this.#kernel, member, { kind: 'reap', ...proposal }, (reply) => {
       const answer = reply?.kind === 'reap-reply' ? reply : undefined;
       this.#highest = Math.max(this.#highest, answer?.highest ?? 0);

@@ -62,14 +62,20 @@ export const reply = declare('reply');
 export const notice = declare('notice');
 export const gossip = declare('gossip');
 
-export const people = (bytes = 0, answerBytes = 0): RequestCost => ({
+export const foreground = (bytes = 0, answerBytes = 0): RequestCost => ({
   account: 'people',
   lane: 'quorum',
   bytes,
   answerBytes,
   isScan: false,
 });
-export const upkeep = (): RequestCost => ({ account: 'upkeep', lane: 'bulk', bytes: 0, answerBytes: 0, isScan: false });
+export const background = (): RequestCost => ({
+  account: 'upkeep',
+  lane: 'bulk',
+  bytes: 0,
+  answerBytes: 0,
+  isScan: false,
+});
 export const scan = (bytes: number, answerBytes = 0): RequestCost => ({
   account: 'upkeep',
   lane: 'bulk',

@@ -6,7 +6,7 @@ import * as bounds from '../bounds.ts';
 import { STAMP_MAX } from '../causality/stamp.ts';
 import { LEAVES_PER_PARTITION, PARTS_BUCKET } from '../ports.ts';
 import type { RequestCost } from './declare.ts';
-import { gossip, notice, people, question, reply, request, scan, upkeep } from './declare.ts';
+import { gossip, notice, foreground, question, reply, request, scan, background } from './declare.ts';
 import { FACT_RANGES, HASH_BYTES } from './limits.ts';
 import * as limits from './limits.ts';
 import type { Decoded } from './schema.ts';
@@ -72,7 +72,7 @@ const copy = struct({ member, role: oneOf('primary', 'fallback'), durable: flag 
 export const messages = {
   /** Requests an object, or only its clock hash if `digest` is set. With `asPrimary`, a non-owner refuses. */
   read: request(1, { id, bucket, key, digest: flag, asPrimary: flag }, (_, objectBytesMax) =>
-    people(0, objectBytesMax),
+    foreground(0, objectBytesMax),
   ),
   /**
    * `hash` is absent if the key is not stored; `object` also for a digest read. `refused` means that the member is not
@@ -84,7 +84,7 @@ export const messages = {
     3,
     { id, bucket, key, object, standsFor: optional(member), asPrimary: flag, readEpoch },
     ({ object, standsFor, asPrimary }) => ({
-      ...people(object.length),
+      ...foreground(object.length),
       account: asPrimary || standsFor !== undefined ? 'people' : 'upkeep',
     }),
   ),
@@ -114,7 +114,7 @@ export const messages = {
       writtenBy: member,
       imported: optional(imported),
     },
-    ({ value }) => people(value?.length),
+    ({ value }) => foreground(value?.length),
   ),
   'forward-put-reply': reply(6, {
     id,
@@ -130,11 +130,11 @@ export const messages = {
   list: request(
     50,
     { id, view: hash, bucket, prefix: text(bounds.KEY_BYTES_MAX), after: optional(key), limit: uint(limits.PAGE_MAX) },
-    ({ limit }) => people(limit * limits.ROW_BYTES),
+    ({ limit }) => foreground(limit * limits.ROW_BYTES),
   ),
   'list-reply': reply(51, { id, entries: list(indexEntry, limits.PAGE_MAX), isMore: flag, answersFor }),
   /** Requests a sorted page of bucket names. */
-  buckets: request(9, { id, after: optional(bucket) }, () => people()),
+  buckets: request(9, { id, after: optional(bucket) }, () => foreground()),
   'buckets-reply': reply(10, { id, buckets: list(bucket, limits.PAGE_MAX), isMore: flag }),
   conflicts: request(
     52,
@@ -145,7 +145,7 @@ export const messages = {
       after: optional(struct({ bucket, key })),
       limit: uint(limits.PAGE_MAX),
     },
-    ({ limit }) => people(limit * limits.ROW_BYTES),
+    ({ limit }) => foreground(limit * limits.ROW_BYTES),
   ),
   'conflicts-reply': reply(53, {
     id,
@@ -157,7 +157,7 @@ export const messages = {
   history: request(
     46,
     { id, bucket, key, seen: list(bytes(bounds.TOKEN_CHARS_MAX), limits.SIBLINGS_MAX) },
-    ({ seen }) => ({ ...people(0, limits.HISTORY_REPLY_BYTES), lane: seen.length === 0 ? 'bulk' : 'quorum' }),
+    ({ seen }) => ({ ...foreground(0, limits.HISTORY_REPLY_BYTES), lane: seen.length === 0 ? 'bulk' : 'quorum' }),
   ),
   'history-reply': reply(47, { id, versions: list(object, limits.VERSIONS_IN_REPLY), isWhole: flag }),
   /** Requests the earlier versions of these keys, except `known`, for a new owner. The reply may be partial. */
@@ -180,11 +180,11 @@ export const messages = {
   'versions-offer': request(
     70,
     { id, keys: list(struct({ bucket, key, kept: list(dot, limits.VERSIONS_IN_REPLY) }), limits.KEYS_IN_FETCH) },
-    upkeep,
+    background,
   ),
   'versions-offer-reply': reply(71, { id }),
   /** Asks whether the receiver has all data that survived the removal of these members. */
-  'lost-stores': request(68, { id, removed: list(member, limits.MEMBERS_IN_LIST) }, upkeep),
+  'lost-stores': request(68, { id, removed: list(member, limits.MEMBERS_IN_LIST) }, background),
   'lost-stores-reply': reply(69, { id, isOver: flag }),
   /** A user on the sender started or stopped merging this key. Advisory, and never stored. */
   merging: notice(61, { bucket, key, isOn: flag }),
@@ -233,7 +233,7 @@ export const messages = {
    * Requests partition roots, 8 bytes each. `owing` lists the partitions that the replier has not fully fetched, and
    * `isFetching` whether it is working on them.
    */
-  'tree-roots': request(16, { id, scope, partitions }, () => upkeep()),
+  'tree-roots': request(16, { id, scope, partitions }, () => background()),
   'tree-roots-reply': reply(17, {
     id,
     roots: bytes(limits.PARTITIONS_IN_TREE * HASH_BYTES),
@@ -252,7 +252,7 @@ export const messages = {
    * Opens a Merkle exchange with one hash over all shared partitions of the scope. Both sides must have the same
    * `view`. If the hash differs, the reply has one hash per group of partitions.
    */
-  'tree-top': request(40, { id, scope, view: hash, top: hash }, () => upkeep()),
+  'tree-top': request(40, { id, scope, view: hash, top: hash }, () => background()),
   'tree-top-reply': reply(41, {
     id,
     verdict: oneOf('same', 'differs', 'other-view'),
@@ -294,7 +294,7 @@ export const messages = {
       team: hash,
       keys: list(struct({ bucket, key, hash, stamp: uint(STAMP_MAX) }), limits.KEYS_IN_REAP),
     },
-    () => ({ ...upkeep(), lane: 'quorum' }),
+    () => ({ ...background(), lane: 'quorum' }),
   ),
   /** `agreed` contains indexes of the proposed keys. `highest` is the sender's highest epoch. */
   'reap-reply': reply(49, { id, highest: epoch, agreed: ascending(limits.KEYS_IN_REAP - 1, limits.KEYS_IN_REAP) }),
@@ -302,7 +302,7 @@ export const messages = {
   'gossip-life': gossip(64, {
     member,
     boot,
-    number: uint(bounds.HEARTBEAT_MAX / bounds.HEARTBEATS_A_BOOT),
+    number: uint(bounds.HEARTBEAT_MAX / bounds.HEARTBEATS_PER_BOOT),
     isPassedOn: flag,
     signature: optional(bytes(bounds.SIGNATURE_BYTES_MAX)),
   }),

@@ -66,7 +66,7 @@ export class DotAllocator {
    * Call when a key is dropped, with its context or `undefined` if that is unknown. The next write must not claim to
    * have seen the dropped writes.
    */
-  gaveAway(seen: CausalContext | undefined): void {
+  keyDropped(seen: CausalContext | undefined): void {
     if (seen === undefined || seen.upper.has(this.#actor)) this.renewActor();
   }
 

@@ -14,7 +14,7 @@
 import { covers } from '../causality/causal-context.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { dotName, sameDot } from '../causality/dot.ts';
-import { answerTo, merge, write, writeLatest } from '../causality/key-object.ts';
+import { replyContext, merge, write, writeLatest } from '../causality/key-object.ts';
 import { dotOfWrite, replacedBy } from '../causality/replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite } from '../causality/sibling.ts';
 import { latestStamp, stampOfImport } from '../causality/stamp.ts';
@@ -74,7 +74,7 @@ export class PutCoordinator {
     this.#isLost = parts.isLost;
     this.#next = new PendingReplicas(kernel, team, replica);
     this.#hedging = new Hedging(kernel, team, {
-      ask: (put, fallback) => this.#sendTo(put, fallback),
+      send: (put, fallback) => this.#sendTo(put, fallback),
       hedged: (put) => this.#next.hedge(put, () => this.#evaluate(put)),
       evaluate: (put) => this.#evaluate(put),
       wantsAll: true,
@@ -171,7 +171,7 @@ export class PutCoordinator {
     const known = this.#dotOf(put, before);
     if (known !== undefined) {
       put.dot = known;
-      put.context = answerTo(before, request.seen, known);
+      put.context = replyContext(before, request.seen, known);
       put.stamp = Math.max(request.seenStamp, latestStamp(before.siblings));
       put.writes = this.#writesWith(put, before, known);
       return before;
@@ -183,14 +183,14 @@ export class PutCoordinator {
     }
     const { value, contentType, writtenBy, writeId } = request;
     const dot = this.#dotAllocator.mint(counter, [before.context, request.seen]);
-    this.#fencing.epoch.ownWrites.made(dot);
+    this.#fencing.epoch.ownWrites.recordWrite(dot);
     put.dot = dot;
     put.stamp = this.#stampOf(request, before);
     const writtenAt = imported?.writtenAt ?? this.#kernel.now.wallMs;
     const sibling: NewSibling = { dot, value, contentType, writtenBy, writtenAt, writeId, stamp: put.stamp };
     const make = isLatestOnly ? writeLatest : write;
     const written = make(before, request.seen, sibling, {
-      told: request.seenWrites,
+      tokenWrites: request.seenWrites,
       ...(imported && { writerSaw: imported.seen }),
     });
     put.context = written.context;

@@ -3,16 +3,16 @@
   import Banner from '../ui/Banner.svelte';
   import Button from '../ui/Button.svelte';
   import IconButton from '../ui/IconButton.svelte';
-  import { sizeWords } from '../ui/size.ts';
+  import { formatSize } from '../ui/size.ts';
   import { translated } from '../../main/shared/phrases.ts';
   import { visible } from '../../main/shared/visible.ts';
-  import { writerAt, writerWords } from '../client/writer.ts';
+  import { writerAt, writerText } from '../client/writer.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { newerRelease } from '../features/team/updates.ts';
   import { messageOf } from '../client/client.ts';
   import { notify } from '../ui/notices.ts';
   import { getEverywhere } from '../features/folders/everywhere.svelte.ts';
-  import { getLeftDrafts } from '../features/editor/left-drafts.svelte.ts';
+  import { getUnsavedDrafts } from '../features/editor/unsaved-drafts.svelte.ts';
   import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
   import { getIsolation } from '../features/copies/isolated.svelte.ts';
   import { getFirstSync } from '../features/team/first-sync.svelte.ts';
@@ -22,7 +22,7 @@
   const firstSync = getFirstSync();
   const isolation = getIsolation();
   const pairingHost = getPairingHost();
-  const leftDrafts = getLeftDrafts();
+  const leftDrafts = getUnsavedDrafts();
   const everywhere = getEverywhere();
   const DISMISSED_UPDATE = 'ringleaf.update-put-away';
   let dismissedRelease = $state(window.localStorage.getItem(DISMISSED_UPDATE));
@@ -72,19 +72,19 @@
   }
 </script>
 
-{#if app.link !== 'open'}
+{#if app.connection !== 'open'}
   <Banner tone="danger" testid="engine-lost">
-    <strong>{app.lostWords}</strong>
+    <strong>{app.connectionLostText}</strong>
     {app.isPhone ? t('lostOnPhone') : t('lostOnComputer')}
     {#snippet actions()}<Button onclick={() => app.client.retryNow()}>{t('tryNow')}</Button>{/snippet}
   </Banner>
-{:else if app.trouble !== null}
-  <Banner tone="warn" testid="trouble">{app.trouble}</Banner>
+{:else if app.error !== null}
+  <Banner tone="warn" testid="trouble">{app.error}</Banner>
 {/if}
 {#if asking !== null && app.router.route.screen !== 'team'}
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
-    <strong>{t('wantsToJoin', { person: writerWords(writerAt(asking)) })}</strong>
+    <strong>{t('wantsToJoin', { person: writerText(writerAt(asking)) })}</strong>
     {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
         {t('compareWords')}
       </Button>{/snippet}
@@ -96,22 +96,24 @@
 {#if app.status?.quarantine}
   <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
 {/if}
-{#if app.link === 'open' && isolation.isShown && !firstSync.isShown && !app.isPhone}
+{#if app.connection === 'open' && isolation.isShown && !firstSync.isShown && !app.isPhone}
   <Banner tone="warn" testid="nobody-reached">
     {#snippet icon()}<Unplug />{/snippet}
     <strong>{t('isolated')}</strong>
     {t('isolatedHint')}
     {#snippet actions()}
       <Button data-testid="find-out-why" onclick={() => app.overlays.show('doctor')}>{t('findOutWhy')}</Button>
-      <IconButton label={t('dismiss')} onclick={() => isolation.putAway()}><X /></IconButton>
+      <IconButton label={t('dismiss')} onclick={() => isolation.dismiss()}><X /></IconButton>
     {/snippet}
   </Banner>
 {/if}
 <!-- The offer is pointless while no other device is reachable to receive copies. -->
-{#if offer !== null && !firstSync.isShown && !isolation.isSo}
+{#if offer !== null && !firstSync.isShown && !isolation.isIsolated}
   <Banner tone="info" testid="everywhere">
     {#snippet icon()}<Copy />{/snippet}
-    <strong>{t(offer.isWhole ? 'everywhereOffer' : 'everywhereOfferAtLeast', { size: sizeWords(offer.bytes) })}</strong>
+    <strong>
+      {t(offer.isWhole ? 'everywhereOffer' : 'everywhereOfferAtLeast', { size: formatSize(offer.bytes) })}
+    </strong>
     {t('everywhereHint')}
     {#snippet actions()}
       <Button disabled={everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer(true)}>
@@ -120,7 +122,7 @@
       <Button disabled={everywhere.isAnswering} data-testid="everywhere-no" onclick={() => void answer(false)}>
         {t('everywhereDecline')}
       </Button>
-      <IconButton label={t('askLater')} onclick={() => everywhere.putAway()}><X /></IconButton>
+      <IconButton label={t('askLater')} onclick={() => everywhere.dismiss()}><X /></IconButton>
     {/snippet}
   </Banner>
 {/if}
@@ -144,7 +146,7 @@
     {app.status?.team === null ? t('archivedWithoutTeam') : t('archivedHint')}
     {#snippet actions()}
       {#if app.status?.team !== null}
-        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(archive)}>
+        <Button data-testid="set-aside-look" onclick={() => app.overlays.showArchive(archive)}>
           {t('restoreArchived')}
         </Button>
         <IconButton label={t('dismissArchived')} onclick={() => dismissArchive(archive.folder)}><X /></IconButton>

@@ -8,12 +8,12 @@
   import { Deletion } from '../features/history/deletion.svelte.ts';
   import { FolderView } from '../features/table/folder-view.svelte.ts';
   import EditorPane from '../features/editor/EditorPane.svelte';
-  import AwayLine from '../features/folders/AwayLine.svelte';
+  import AwayLine from '../features/folders/OfflineLine.svelte';
   import DeleteDialog from '../features/folders/DeleteDialog.svelte';
   import KeyList from '../features/folders/KeyList.svelte';
   import NewPage from '../features/folders/NewPage.svelte';
-  import Later from '../ui/Later.svelte';
-  import Unanswered from '../context/Unanswered.svelte';
+  import Later from '../ui/Lazy.svelte';
+  import Unanswered from '../context/LoadingState.svelte';
   import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
   import { t } from './messages.ts';
@@ -32,7 +32,7 @@
   const team = $derived(app.status?.team?.teamId ?? '');
   const folder = $derived.by(() => {
     // An import can change the folder's stored view, so read it again after each import.
-    void app.overlays.sheetsTaken;
+    void app.overlays.sheetImports;
     return new FolderView(team, shown ?? '', window.localStorage);
   });
   const isNew = $derived(app.overlays.open === 'new-key');
@@ -57,7 +57,7 @@
     <Unanswered
       waiting={t('foldersLoading')}
       title={t('foldersFailed')}
-      trouble={app.troubles.buckets ?? null}
+      trouble={app.errors.buckets ?? null}
       onRetry={() => void app.refreshBuckets()}
     />
   {:else}
@@ -100,7 +100,7 @@
       {#if isNew}
         <NewPage />
       {:else if shown !== undefined && entryKey !== undefined}
-        {#key app.moves.placeOf({ bucket: shown, key: entryKey })}<EditorPane
+        {#key app.moves.editorIdOf({ bucket: shown, key: entryKey })}<EditorPane
             bucket={shown}
             {entryKey}
             {deletion}

@@ -4,8 +4,8 @@
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { Palette } from './palette.svelte.ts';
-  import AwayLine from '../features/folders/AwayLine.svelte';
-  import ThingIcon from '../features/folders/ThingIcon.svelte';
+  import AwayLine from '../features/folders/OfflineLine.svelte';
+  import ThingIcon from '../features/folders/KindIcon.svelte';
   import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
   import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
   import { t } from './messages.ts';
@@ -79,8 +79,8 @@
           </div>
         {/each}
       </div>
-      {#if palette.said !== ''}<p class="none" role="status">{palette.said}</p>{/if}
-      {#if palette.away.length > 0}<AwayLine away={palette.away} />{/if}
+      {#if palette.statusText !== ''}<p class="none" role="status">{palette.statusText}</p>{/if}
+      {#if palette.offline.length > 0}<AwayLine away={palette.offline} />{/if}
     </Dialog.Content>
   </Dialog.Portal>
 </Dialog.Root>

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import Toasts from '../context/Toasts.svelte';
   import { setApp, type App } from '../context/app.svelte.ts';
-  import NotLetIn from '../features/team/NotLetIn.svelte';
+  import NotLetIn from '../features/team/PhoneLockedOut.svelte';
   import Screen from './Screen.svelte';
   import Shell from './Shell.svelte';
   import Starting from './Starting.svelte';
@@ -28,17 +28,17 @@
   $effect(() => app.desktop.setLanguage(language.choice));
   $effect(() => app.desktop.setGoMenu(goMenuEntries()));
   const title = $derived(
-    app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
+    app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );
 </script>
 
 <svelte:head>
-  <title>{app.conflictCount === '' || app.link === 'refused' ? '' : `(${app.conflictCount}) `}{title}</title>
+  <title>{app.conflictCount === '' || app.connection === 'refused' ? '' : `(${app.conflictCount}) `}{title}</title>
 </svelte:head>
 
 {#snippet banners()}<Banners />{/snippet}
 
-{#if app.link === 'refused'}
+{#if app.connection === 'refused'}
   <NotLetIn />
 {:else if app.status === null}
   <Starting />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getApp } from '../context/app.svelte.ts';
-  import Later from '../ui/Later.svelte';
+  import Later from '../ui/Lazy.svelte';
   import { VIEWS, type View } from './views.ts';
 
   const app = getApp();

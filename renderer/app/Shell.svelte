@@ -4,7 +4,7 @@
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
   import DoctorDrawer from '../features/diagnostics/DoctorDrawer.svelte';
-  import Later from '../ui/Later.svelte';
+  import Later from '../ui/Lazy.svelte';
   import InvitationsDrawer from '../features/team/InvitationsDrawer.svelte';
   import InviteDialog from '../features/team/InviteDialog.svelte';
   import RejoinDialog from '../features/team/RejoinDialog.svelte';
@@ -59,8 +59,8 @@
   </div>
 </div>
 
-{#if app.moves.asked !== null}
-  {@const what = app.moves.asked}
+{#if app.moves.dialogItem !== null}
+  {@const what = app.moves.dialogItem}
   <Later load={moving}>
     {#snippet children(MoveDialog)}<MoveDialog {what} />{/snippet}
   </Later>
@@ -93,8 +93,8 @@
   <Later load={importing}>
     {#snippet children(ImportDialog)}<ImportDialog />{/snippet}
   </Later>
-{:else if app.overlays.back !== null}
-  {@const asked = app.overlays.back}
+{:else if app.overlays.restore !== null}
+  {@const asked = app.overlays.restore}
   <Later load={goingBack}>
     {#snippet children(GoBackDialog)}<GoBackDialog {...asked} />{/snippet}
   </Later>

@@ -3,7 +3,7 @@
   import IconButton from '../ui/IconButton.svelte';
   import Kbd from '../ui/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import { isLineOnPhone } from '../context/on-phone.ts';
+  import { isMenuEntryOnPhone } from '../context/on-phone.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { MENU, SCREENS } from '../context/screens.ts';
   import BucketLinks from './BucketLinks.svelte';
@@ -15,7 +15,7 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isLineOnPhone(line)) : MENU);
+  const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isMenuEntryOnPhone(line)) : MENU);
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 

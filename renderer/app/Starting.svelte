@@ -4,26 +4,26 @@
   import EmptyState from '../ui/EmptyState.svelte';
   import Spinner from '../ui/Spinner.svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import { isElsewhere } from '../client/lost-words.ts';
+  import { isRemotePage } from '../client/connection-text.ts';
   import Leaf from '../ui/Leaf.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
   function retry(): void {
     app.client.retryNow();
-    if (app.link === 'open') void app.refresh();
+    if (app.connection === 'open') void app.refresh();
   }
 
-  const isRemote = isElsewhere(window.location);
-  const failed = $derived(app.link === 'lost' || app.trouble !== null);
+  const isRemote = isRemotePage(window.location);
+  const failed = $derived(app.connection === 'lost' || app.error !== null);
 </script>
 
 <main class="opening" data-testid="starting">
   <h1 class="visually-hidden">Ringleaf</h1>
   {#if failed}
     <EmptyState
-      title={app.lostWords.slice(0, -1)}
-      text={app.trouble ?? (isRemote ? t('startFailedOnPhone') : t('startFailed'))}
+      title={app.connectionLostText.slice(0, -1)}
+      text={app.error ?? (isRemote ? t('startFailedOnPhone') : t('startFailed'))}
     >
       {#snippet icon()}<Unplug />{/snippet}
       {#snippet action()}<Button onclick={retry}>{t('tryAgainNow')}</Button>{/snippet}

@@ -9,7 +9,7 @@
 
   const app = getApp();
   const counts = $derived(app.status?.counts);
-  const closing = $derived(app.link === 'open' ? app.status?.closing : undefined);
+  const closing = $derived(app.connection === 'open' ? app.status?.closing : undefined);
   const icons = {
     safe: ShieldCheck,
     covered: ShieldCheck,

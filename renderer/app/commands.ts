@@ -3,10 +3,10 @@ import { TEMPLATES } from '../features/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
 import { ALL_SCREENS, routeTo, bucketIn } from '../context/screens.ts';
-import type { Thing } from '../../main/shared/content-type.ts';
+import type { RecordKind } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
-import type { LettingIn } from '../features/team/pairing-host.svelte.ts';
+import type { PairingHost } from '../features/team/pairing-host.svelte.ts';
 import { t } from './messages.ts';
 
 export interface Command {
@@ -15,20 +15,19 @@ export interface Command {
   readonly detail: string;
   readonly kind: 'screen' | 'action' | 'key';
   /** Selects the icon of a search result. */
-  readonly thing?: Thing;
+  readonly thing?: RecordKind;
   /** The matching line of a search result. */
   readonly line?: string;
   readonly run: () => void;
 }
 
-type PairingHost = Pick<LettingIn, 'open'>;
 export type CommandApp = Pick<App, 'actions' | 'buckets' | 'router' | 'overlays' | 'theme' | 'status'>;
 
 const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 
-export function commandsOf(app: CommandApp, pairingHost: PairingHost): readonly Command[] {
+export function commandsOf(app: CommandApp, pairingHost: Pick<PairingHost, 'open'>): readonly Command[] {
   const bucket = bucketIn(app);
-  const viewActions = app.actions.now.map((action): Command => ({ ...action, kind: 'action' }));
+  const viewActions = app.actions.available.map((action): Command => ({ ...action, kind: 'action' }));
   const all = [
     ...folders(app),
     ...screens(app, bucket),
@@ -58,7 +57,7 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
 
 function globalActions(
   { overlays, theme, status, router }: CommandApp,
-  pairingHost: PairingHost,
+  pairingHost: Pick<PairingHost, 'open'>,
   bucket: string,
 ): readonly Command[] {
   const isRemoved = status?.membership?.status === 'removed';
@@ -78,7 +77,7 @@ function globalActions(
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []
-      : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showBack(bucket, null))]),
+      : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showRestore(bucket, null))]),
     action('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
     ...(isRemoved
       ? [action('rejoin', t('rejoin'), t('teamGroup'), () => overlays.show('rejoin'))]

@@ -1,64 +1,64 @@
 /** Creates the feature state that lives as long as the window. Components read it from their feature's context. */
 import { newWriteId } from '../../main/shared/write-id.ts';
 import type { App } from '../context/app.svelte.ts';
-import { LeftUploads } from '../features/files/left-uploads.ts';
-import { MergingNow, setMergingNow } from '../features/conflicts/merging.svelte.ts';
+import { UnfinishedUploads } from '../features/files/unfinished-uploads.ts';
+import { MergePresence, setMergePresence } from '../features/conflicts/merge-presence.svelte.ts';
 import { Everywhere, setEverywhere } from '../features/folders/everywhere.svelte.ts';
-import { AwayDevices, setOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
-import { LeftDrafts, setLeftDrafts } from '../features/editor/left-drafts.svelte.ts';
+import { OfflineDevices, setOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
+import { UnsavedDrafts, setUnsavedDrafts } from '../features/editor/unsaved-drafts.svelte.ts';
 import { Uploads, setUploads } from '../features/files/uploads.svelte.ts';
-import { LettingIn, setPairingHost } from '../features/team/pairing-host.svelte.ts';
+import { PairingHost, setPairingHost } from '../features/team/pairing-host.svelte.ts';
 import { TypedAhead, setTypedAhead } from '../features/editor/typed-ahead.ts';
 import { ClosedEntries, setClosedEntries } from '../features/editor/closed-entries.ts';
-import { Lone, setIsolation } from '../features/copies/isolated.svelte.ts';
+import { Isolation, setIsolation } from '../features/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../features/team/first-sync.svelte.ts';
 
 export class Features {
-  readonly mergingNow: MergingNow;
+  readonly mergingNow: MergePresence;
   readonly everywhere: Everywhere;
-  readonly offlineDevices: AwayDevices;
-  readonly leftDrafts: LeftDrafts;
-  readonly pairingHost: LettingIn;
+  readonly offlineDevices: OfflineDevices;
+  readonly leftDrafts: UnsavedDrafts;
+  readonly pairingHost: PairingHost;
   readonly uploads: Uploads;
   readonly closedEntries: ClosedEntries;
   readonly typedAhead = new TypedAhead();
-  readonly isolation = new Lone();
+  readonly isolation = new Isolation();
   readonly firstSync = new FirstSync();
 
   constructor(app: App) {
     const { client } = app;
-    this.mergingNow = new MergingNow(client);
+    this.mergingNow = new MergePresence(client);
     this.everywhere = new Everywhere(client);
-    this.offlineDevices = new AwayDevices(client);
-    this.leftDrafts = new LeftDrafts(client);
-    this.pairingHost = new LettingIn(client);
+    this.offlineDevices = new OfflineDevices(client);
+    this.leftDrafts = new UnsavedDrafts(client);
+    this.pairingHost = new PairingHost(client);
     this.closedEntries = new ClosedEntries(app.moves);
     this.uploads = new Uploads({
       client,
       beginBucket: (bucket) => app.beginBucket(bucket),
       isWithoutFolders: () => app.buckets?.length === 0,
-      left: new LeftUploads(window.localStorage, newWriteId()),
+      left: new UnfinishedUploads(window.localStorage, newWriteId()),
     });
     app.onRefreshed('status', () => {
-      this.isolation.look(app.status, performance.now());
-      this.firstSync.look(app.status, performance.now());
+      this.isolation.update(app.status, performance.now());
+      this.firstSync.update(app.status, performance.now());
     });
     app.onRefreshed('members', () => {
-      this.offlineDevices.look(app.members, performance.now());
-      if (app.status?.team) this.leftDrafts.look(app.status.team.teamId, performance.now());
-      if (!app.isPhone) void this.everywhere.look(app.members);
+      this.offlineDevices.update(app.members, performance.now());
+      if (app.status?.team) this.leftDrafts.check(app.status.team.teamId, performance.now());
+      if (!app.isPhone) void this.everywhere.check(app.members);
     });
     // A phone cannot pair new devices.
-    app.onRefreshed('all', () => void (app.isPhone || this.pairingHost.look()));
-    app.onEvent(({ type }) => void (type === 'door' && this.pairingHost.look()));
+    app.onRefreshed('all', () => void (app.isPhone || this.pairingHost.refresh()));
+    app.onEvent(({ type }) => void (type === 'door' && this.pairingHost.refresh()));
   }
 
   /** Sets the contexts. Call it while the root component initializes. */
   provide(): void {
-    setMergingNow(this.mergingNow);
+    setMergePresence(this.mergingNow);
     setEverywhere(this.everywhere);
     setOfflineDevices(this.offlineDevices);
-    setLeftDrafts(this.leftDrafts);
+    setUnsavedDrafts(this.leftDrafts);
     setUploads(this.uploads);
     setPairingHost(this.pairingHost);
     setTypedAhead(this.typedAhead);

@@ -4,10 +4,10 @@ import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
 import { messageOf } from '../client/client.ts';
 import { commandsOf, type Command } from './commands.ts';
-import { essenceOf, thingOf, type Thing } from '../../main/shared/content-type.ts';
-import { questionOf } from '../../main/shared/question.ts';
-import { stillThere } from '../context/recent-pages.ts';
-import { thingsOf, type Typed } from '../features/folders/things.ts';
+import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
+import { toSearchQuery } from '../../main/shared/search-query.ts';
+import { existingPages } from '../context/recent-pages.ts';
+import { recordKindsOf, type Typed } from '../features/folders/record-kinds.ts';
 import type { Features } from './features.ts';
 import { t } from './messages.ts';
 
@@ -47,7 +47,7 @@ export class Palette {
   /** The error of the last search, or empty. */
   #error = $state('');
   /** Offline devices that may hold further matches. */
-  away = $state.raw<readonly string[]>([]);
+  offline = $state.raw<readonly string[]>([]);
   #timer: ReturnType<typeof setTimeout> | undefined;
   #search = 0;
 
@@ -61,7 +61,7 @@ export class Palette {
   });
 
   /** The status line below the list. It reports "nothing found" only after the search has finished. */
-  readonly said = $derived.by(() => {
+  readonly statusText = $derived.by(() => {
     const isEmpty = this.items.length === 0;
     if (this.isSearching) return isEmpty ? t('searching') : '';
     if (this.#error !== '') return t('searchFailed', { reason: this.#error });
@@ -114,9 +114,9 @@ export class Palette {
       .of(status?.team?.teamId ?? '')
       .filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
     // Show the stored list immediately, because Enter opens its first entry.
-    this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#openCommand(page, thingOf(page.contentType)));
+    this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#openCommand(page, recordKindOf(page.contentType)));
     const existing = await this.#toCommands(
-      (await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
+      (await existingPages(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
     );
     this.#keepingSelection(() => (this.#recent = existing));
   }
@@ -129,7 +129,7 @@ export class Palette {
     );
     const found = await this.#toCommands([...all.values()].toReversed());
     if (search !== this.#search) return;
-    this.away = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
+    this.offline = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
     [this.#hasMore, this.#isComplete, this.#error] = [isMore, complete, failure];
     this.#keepingSelection(() => ([this.#found, this.#foundFor] = [found, query]));
     if (!complete) this.#timer = setTimeout(() => void this.#find(query), RETRY_MS);
@@ -156,7 +156,7 @@ export class Palette {
   }> {
     if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
     try {
-      const { hits, next, complete } = await this.#app.client.search({ q: questionOf(q), limit: HITS_MAX });
+      const { hits, next, complete } = await this.#app.client.search({ q: toSearchQuery(q), limit: HITS_MAX });
       return {
         hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
         isMore: next !== undefined,
@@ -183,11 +183,11 @@ export class Palette {
   }
 
   async #toCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
-    const things = await thingsOf(this.#app.client, hits);
-    return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? thingOf(hit.contentType)));
+    const things = await recordKindsOf(this.#app.client, hits);
+    return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? recordKindOf(hit.contentType)));
   }
 
-  #openCommand({ bucket, key, line, field, words }: Hit, thing: Thing): Command {
+  #openCommand({ bucket, key, line, field, words }: Hit, thing: RecordKind): Command {
     // A checklist's field names are internal.
     const label = field === undefined || thing === 'Checklist' ? '' : `${visible(field)}: `;
     return {
@@ -198,7 +198,7 @@ export class Palette {
       thing,
       ...(line !== undefined && line !== '' && { line: label + line }),
       run: () => {
-        this.#app.overlays.sought = words === undefined ? null : { name: { bucket, key }, words };
+        this.#app.overlays.searchTarget = words === undefined ? null : { name: { bucket, key }, words };
         this.#app.router.go({ screen: 'keys', bucket, key });
       },
     };

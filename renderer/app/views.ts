@@ -7,7 +7,7 @@ import Trash from '@lucide/svelte/icons/trash';
 import Users from '@lucide/svelte/icons/users';
 import type { Component } from 'svelte';
 import type { App } from '../context/app.svelte.ts';
-import type { MenuLine, Route, Screen } from '../context/screens.ts';
+import type { MenuEntry, Route, Screen } from '../context/screens.ts';
 import TeamView from '../features/team/TeamView.svelte';
 import type { Chunk } from '../ui/lazy-import.ts';
 import KeysView from './KeysView.svelte';
@@ -21,7 +21,7 @@ export interface View<R extends Route = Route> {
 
 type Views = {
   readonly [S in Screen]: View<Extract<Route, { screen: S }>> &
-    (S extends MenuLine ? { readonly icon: Component } : unknown);
+    (S extends MenuEntry ? { readonly icon: Component } : unknown);
 };
 
 export const VIEWS: Views = {

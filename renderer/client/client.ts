@@ -15,8 +15,8 @@ import type {
 } from '../../main/contract/index.ts';
 import { withVisibleNames } from './visible-answers.ts';
 import { errorText } from './error-text.ts';
-import { lostWords } from './lost-words.ts';
-import { openLink, type LinkState } from './connection.ts';
+import { connectionLostText } from './connection-text.ts';
+import { openConnection, type ConnectionState } from './connection.ts';
 import { t } from './messages.ts';
 
 export type FailureCode = ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SILENT';
@@ -38,9 +38,9 @@ export class CallError extends Error {
 export interface Client extends Api {
   onEvent(handler: (event: ApiEvent) => void): Unsubscribe;
   /** Calls `handler` immediately with the current state, then on every change. */
-  onLink(handler: (state: LinkState) => void): Unsubscribe;
+  onConnection(handler: (state: ConnectionState) => void): Unsubscribe;
   /** Sets the error message of calls that cannot reach the member. */
-  explainLoss(message: () => string): void;
+  setLossMessage(message: () => string): void;
   /** Reconnects without waiting for the backoff. */
   retryNow(): void;
 }
@@ -60,14 +60,14 @@ const CALL_BYTES_MAX = 8_000_000;
 export function connect(): Client {
   const pending = new Map<number, Pending>();
   const eventHandlers = new Set<(event: ApiEvent) => void>();
-  const stateHandlers = new Set<(state: LinkState) => void>();
-  let currentState: LinkState = 'connecting';
+  const stateHandlers = new Set<(state: ConnectionState) => void>();
+  let currentState: ConnectionState = 'connecting';
   /** Set when a call has timed out, in which case a screen may be showing an error. */
   let hasTimedOut = false;
-  let lossMessage = (): string => lostWords(null);
+  let lossMessage = (): string => connectionLostText(null);
   const unreachable = (): CallError => new CallError('ENGINE_UNREACHABLE', lossMessage());
 
-  const connection = openLink({
+  const connection = openConnection({
     onFrame(frame) {
       if ('event' in frame) for (const handler of eventHandlers) handler(frame.event);
       else settle(pending, frame);
@@ -85,8 +85,10 @@ export function connect(): Client {
     },
   });
   /** Ids of the preconnect's requests, by call and parameters. The first identical call reuses the pending response. */
-  const preconnectIds = new Map(connection.asked.map(({ id, call: name, params }) => [signatureOf(name, params), id]));
-  let lastId = connection.asked.length;
+  const preconnectIds = new Map(
+    connection.sentEarly.map(({ id, call: name, params }) => [signatureOf(name, params), id]),
+  );
+  let lastId = connection.sentEarly.length;
 
   function call<C extends CallName>(name: C): (params: Params<C>) => Promise<Result<C>> {
     return (params) =>
@@ -108,11 +110,11 @@ export function connect(): Client {
 
   const own = {
     onEvent: (handler: (event: ApiEvent) => void) => subscribe(eventHandlers, handler),
-    onLink(handler: (state: LinkState) => void) {
+    onConnection(handler: (state: ConnectionState) => void) {
       handler(currentState);
       return subscribe(stateHandlers, handler);
     },
-    explainLoss: (message: () => string) => void (lossMessage = message),
+    setLossMessage: (message: () => string) => void (lossMessage = message),
     retryNow: () => connection.retryNow(),
   };
   // A proxy avoids repeating the calls of `Api`. It must not have `then`, or `await` would treat it as a promise.

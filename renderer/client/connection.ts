@@ -3,23 +3,23 @@
  * over again after each engine restart. A browser uses a same-origin WebSocket and reconnects with backoff.
  */
 import type { ClientFrame, ServerFrame } from '../../main/contract/index.ts';
-import { socketUrl, takeFirstDial, type FirstDial, type Question } from './preconnect.ts';
-import { giveCode, NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
+import { socketUrl, takePreconnection, type Preconnection, type CallFrame } from './preconnect.ts';
+import { exchangeCode, NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
 
 /** `refused` means that this phone's key is invalid and the user must scan a new code. */
-export type LinkState = 'connecting' | 'open' | 'lost' | 'refused';
+export type ConnectionState = 'connecting' | 'open' | 'lost' | 'refused';
 
-export interface LinkHandlers {
+export interface ConnectionHandlers {
   readonly onFrame: (frame: ServerFrame) => void;
-  readonly onState: (state: LinkState) => void;
+  readonly onState: (state: ConnectionState) => void;
 }
 
-export interface Link {
+export interface Connection {
   /** Returns false if the connection is not open. */
   send(frame: ClientFrame): boolean;
   retryNow(): void;
   /** Requests that the preconnect has already sent. Their responses are delivered right after the `open` state. */
-  readonly asked: readonly Question[];
+  readonly sentEarly: readonly CallFrame[];
 }
 
 declare global {
@@ -37,11 +37,11 @@ const BACKOFF_MAX_MS = 5_000;
 /** A socket that does not respond within this time is considered dead. */
 const PROBE_TIMEOUT_MS = 5_000;
 
-export function openLink(handlers: LinkHandlers): Link {
+export function openConnection(handlers: ConnectionHandlers): Connection {
   return window.ringleaf?.desktop === true ? portConnection(handlers) : socketConnection(handlers);
 }
 
-function portConnection({ onFrame, onState }: LinkHandlers): Link {
+function portConnection({ onFrame, onState }: ConnectionHandlers): Connection {
   let port: MessagePort | undefined;
   const announce = (): void => window.postMessage({ type: 'ringleaf-ready' }, '/');
 
@@ -72,7 +72,7 @@ function portConnection({ onFrame, onState }: LinkHandlers): Link {
       return port !== undefined;
     },
     retryNow: announce,
-    asked: [],
+    sentEarly: [],
   };
 }
 
@@ -80,9 +80,9 @@ function isPortMessage(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'type' in data && data.type === 'ringleaf-port';
 }
 
-function socketConnection({ onFrame, onState }: LinkHandlers): Link {
+function socketConnection({ onFrame, onState }: ConnectionHandlers): Connection {
   const url = socketUrl();
-  const taken = takeFirstDial();
+  const taken = takePreconnection();
   const first = taken?.closedWith === undefined ? taken : undefined;
   let code = takeCode();
   let isExchanging = false;
@@ -111,7 +111,7 @@ function socketConnection({ onFrame, onState }: LinkHandlers): Link {
     if (code === null) return open();
     if (isExchanging) return;
     isExchanging = true;
-    void giveCode(code)
+    void exchangeCode(code)
       .then(() => {
         code = null;
         open();
@@ -136,7 +136,7 @@ function socketConnection({ onFrame, onState }: LinkHandlers): Link {
       else lose();
     };
   };
-  const takeOver = ({ socket: dialled, heard: before }: FirstDial): void => {
+  const takeOver = ({ socket: dialled, received: before }: Preconnection): void => {
     attach(dialled);
     if (dialled.readyState !== WebSocket.OPEN) return;
     // Report `open` first, so that the caller registers its calls before the buffered responses are delivered.
@@ -173,6 +173,6 @@ function socketConnection({ onFrame, onState }: LinkHandlers): Link {
     retryNow() {
       if (socket === undefined) dial();
     },
-    asked: first?.asked ?? [],
+    sentEarly: first?.requests ?? [],
   };
 }

@@ -8,7 +8,7 @@ import { PAGE_ROWS } from './preconnect.ts';
 export class FirstPage {
   #prefetch: { readonly bucket: string; readonly page: Promise<KeyPage> } | undefined;
 
-  ask(api: Pick<Api, 'keys'>, bucket: string): void {
+  prefetch(api: Pick<Api, 'keys'>, bucket: string): void {
     const page = api.keys({ bucket, limit: PAGE_ROWS, here: true });
     // The caller of `take` handles the rejection.
     page.catch(() => undefined);

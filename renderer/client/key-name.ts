@@ -8,7 +8,7 @@ export const FIRST_FOLDER = 'Notes';
 const BYTES_MAX = { bucket: 128, key: 1024 } as const;
 
 /** The validation error for a name, or `null` if it is valid. */
-export function nameFault(kind: 'bucket' | 'key', name: string): string | null {
+export function validateName(kind: 'bucket' | 'key', name: string): string | null {
   if (name.trim() === '') return t('nameMissing', { kind });
   if (name !== name.trim()) return t('nameHasSpace');
   const bytes = new TextEncoder().encode(name).length;

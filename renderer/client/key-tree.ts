@@ -11,7 +11,7 @@ export interface FolderEntry {
   readonly keys: number;
   readonly conflicts: number;
   /** The listing skipped the rest of this folder, so `keys` is a lower bound. */
-  readonly isPassed: boolean;
+  readonly isSkipped: boolean;
 }
 
 export type ListEntry = FolderEntry | KeyRow;
@@ -51,14 +51,14 @@ export function entriesIn(
         name: path.slice(folder.length),
         keys: 1,
         conflicts: Number(row.siblings > 1),
-        isPassed: passed.has(path),
+        isSkipped: passed.has(path),
       });
   }
   return [...folders.values(), ...keys];
 }
 
 /** Sorts by name, folders first. */
-export function inReadersOrder(entries: readonly ListEntry[]): readonly ListEntry[] {
+export function sortEntries(entries: readonly ListEntry[]): readonly ListEntry[] {
   const nameOf = (entry: ListEntry): string => (isFolder(entry) ? entry.path : entry.key);
   return entries.toSorted((a, b) => Number(isFolder(b)) - Number(isFolder(a)) || compareNames(nameOf(a), nameOf(b)));
 }
@@ -67,7 +67,7 @@ export function inReadersOrder(entries: readonly ListEntry[]): readonly ListEntr
  * Appends the entries of the next page and merges the counts of folders that occur in both, without regrouping old
  * rows.
  */
-export function grown(entries: readonly ListEntry[], more: readonly ListEntry[]): readonly ListEntry[] {
+export function appendEntries(entries: readonly ListEntry[], more: readonly ListEntry[]): readonly ListEntry[] {
   const [had, has] = [foldersOf(entries), foldersOf(more)];
   if (has.length === 0) return entries.concat(more);
   const folders = new Map(had.map((entry) => [entry.path, entry]));
@@ -77,7 +77,7 @@ export function grown(entries: readonly ListEntry[], more: readonly ListEntry[])
 }
 
 /** The subfolder of the last row, if enough of its keys have been counted to skip the rest. */
-export function folderToPass(rows: readonly KeyRow[], folder: string): string | undefined {
+export function folderToSkip(rows: readonly KeyRow[], folder: string): string | undefined {
   const path = folderBelow(folder, rows.at(-1)?.key ?? '');
   return path !== undefined && rows.at(-COUNTED_IN_FOLDER)?.key.startsWith(path) === true ? path : undefined;
 }
@@ -116,7 +116,7 @@ function addTo(folders: Map<string, FolderEntry>, more: FolderEntry): void {
     ...had,
     keys: had.keys + more.keys,
     conflicts: had.conflicts + more.conflicts,
-    isPassed: had.isPassed || more.isPassed,
+    isSkipped: had.isSkipped || more.isSkipped,
   };
   folders.set(more.path, sum ?? more);
 }

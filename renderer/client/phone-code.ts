@@ -29,7 +29,7 @@ export function onNextCode(handler: () => void): void {
  *
  * @throws If the member is unreachable.
  */
-export async function giveCode(code: string): Promise<void> {
+export async function exchangeCode(code: string): Promise<void> {
   await fetch('/v1/phone', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
@@ -42,7 +42,7 @@ export class KeyRenewal {
   #renewedAtMs = Number.NEGATIVE_INFINITY;
 
   /** Safe to call often. @param nowMs Wall-clock time, which is what cookies expire by. */
-  look(nowMs: number): void {
+  renewIfDue(nowMs: number): void {
     if (nowMs - this.#renewedAtMs < RENEW_MS) return;
     this.#renewedAtMs = nowMs;
     fetch('/', { method: 'HEAD' }).catch(() => (this.#renewedAtMs = Number.NEGATIVE_INFINITY));

@@ -8,14 +8,14 @@
  */
 import type { CallName, ClientFrame } from '../../main/contract/index.ts';
 
-export type Question = Extract<ClientFrame, { readonly id: number }>;
+export type CallFrame = Extract<ClientFrame, { readonly id: number }>;
 
-export interface FirstDial {
+export interface Preconnection {
   readonly socket: WebSocket;
   /** Sent as soon as the socket is open. */
-  readonly asked: readonly Question[];
+  readonly requests: readonly CallFrame[];
   /** Frames received so far. */
-  readonly heard: readonly string[];
+  readonly received: readonly string[];
   /** The close code, once the socket has closed. */
   closedWith: number | undefined;
 }
@@ -24,13 +24,13 @@ export interface FirstDial {
 export const PAGE_ROWS = 200;
 /** The page size of the conflict inbox. */
 export const CONFLICTS_SHOWN = 200;
-export const PLACE = 'ringleaf.place';
+export const LAST_ROUTE_KEY = 'ringleaf.place';
 const TOKEN = 'ringleaf.token';
 
-let first: FirstDial | undefined;
+let first: Preconnection | undefined;
 
 /** Hands the socket over once. After that, `connection.ts` reconnects by itself. */
-export function takeFirstDial(): FirstDial | undefined {
+export function takePreconnection(): Preconnection | undefined {
   const taken = first;
   first = undefined;
   return taken;
@@ -51,13 +51,13 @@ export function socketUrl(): string {
   return url.href;
 }
 
-export function dialFirst(): void {
+export function preconnect(): void {
   // The desktop app uses a MessagePort, and a phone must exchange its code first.
   if (window.ringleaf?.desktop === true || window.location.hash.startsWith('#phone=')) return;
   const socket = new WebSocket(socketUrl());
-  const asked = firstQuestions(window.location.hash || (localStorage.getItem(PLACE) ?? ''));
+  const asked = startupRequests(window.location.hash || (localStorage.getItem(LAST_ROUTE_KEY) ?? ''));
   const heard: string[] = [];
-  const dialled: FirstDial = { socket, asked, heard, closedWith: undefined };
+  const dialled: Preconnection = { socket, requests: asked, received: heard, closedWith: undefined };
   socket.addEventListener('open', () => asked.forEach((question) => socket.send(JSON.stringify(question))), {
     once: true,
   });
@@ -67,7 +67,7 @@ export function dialFirst(): void {
 }
 
 /** Must match the calls that `App` makes at startup. @param hash The route that the window opens with. */
-export function firstQuestions(hash: string): readonly Question[] {
+export function startupRequests(hash: string): readonly CallFrame[] {
   const bucket = bucketIn(hash);
   const questions: readonly (readonly [CallName, object])[] = [
     ['status', {}],

@@ -11,7 +11,7 @@ const FRESH_MS = 1_000;
 export class ReadAhead {
   #prefetch: { readonly name: KeyName; readonly answer: Promise<ReadResult>; readonly atMs: number } | undefined;
 
-  begin(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): void {
+  prefetch(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): void {
     const answer = client.get({ bucket, key, here: true });
     // The code that opens the record handles the rejection.
     answer.catch(() => undefined);

@@ -30,6 +30,6 @@ export function newest(siblings: readonly Sibling[]): Sibling | null {
 }
 
 /** The siblings' common ancestor, if it is known for certain. */
-export function commonOf({ base, baseIsOld }: Pick<ReadResult, 'base' | 'baseIsOld'>): Sibling | undefined {
+export function commonAncestorOf({ base, baseIsOld }: Pick<ReadResult, 'base' | 'baseIsOld'>): Sibling | undefined {
   return baseIsOld === true ? undefined : base;
 }

@@ -1,5 +1,5 @@
 /** Formats past timestamps relative to today, in the local time zone. */
-import { dateFormat, type DateWriting } from '../ui/english-dates.ts';
+import { dateFormat, type DateLocale } from '../ui/date-format.ts';
 import { calendarDaysBetween } from '../ui/time.ts';
 import { t } from './messages.ts';
 
@@ -10,7 +10,7 @@ interface Formats {
   readonly longAgo: Intl.DateTimeFormat;
 }
 
-export function momentFormats(writing?: DateWriting): Formats {
+export function timestampFormats(writing?: DateLocale): Formats {
   return {
     clock: dateFormat({ timeStyle: 'short' }, writing),
     weekday: dateFormat({ weekday: 'long' }, writing),
@@ -20,18 +20,18 @@ export function momentFormats(writing?: DateWriting): Formats {
 }
 
 /** Formats as "Yesterday, 16:40" or "Yesterday, 4:40 PM", depending on the system's hour cycle. */
-export function momentWords(at: string, nowMs: number, formats = momentFormats()): string {
+export function formatTimestamp(at: string, nowMs: number, formats = timestampFormats()): string {
   return format(new Date(at), nowMs, formats, 'start');
 }
 
 /** Formats in full, to confirm a time that the user typed: "Monday, 14 December 2026 at 23:59". */
-export function wholeMoment(ms: number): string {
+export function formatFullTimestamp(ms: number): string {
   return dateFormat({ dateStyle: 'full', timeStyle: 'short' }).format(ms);
 }
 
 /** Like `formatTimestamp`, for use inside a sentence: "as of yesterday, 16:40". */
-export function momentWithin(at: string, nowMs: number): string {
-  return format(new Date(at), nowMs, momentFormats(), 'inside');
+export function formatTimestampInline(at: string, nowMs: number): string {
+  return format(new Date(at), nowMs, timestampFormats(), 'inside');
 }
 
 function format(date: Date, nowMs: number, formats: Formats, position: 'start' | 'inside'): string {

@@ -4,7 +4,7 @@
  * have already passed through `visible()` (`visible-answers.ts`).
  */
 import type { MemberInfo, Sibling } from '../../main/contract/index.ts';
-import { listed } from './history-messages.ts';
+import { formatNames } from './history-text.ts';
 import { t } from './messages.ts';
 
 export interface Writer {
@@ -40,7 +40,7 @@ export function writerBy({
 }
 
 /** Formats as "Anna Berg on Front desk laptop". */
-export function writerWords(writer: Writer): string {
+export function writerText(writer: Writer): string {
   const { who, where } = writerParts(writer);
   return `${who}${where}`;
 }
@@ -61,26 +61,26 @@ export function writerShort(writer: Writer): string {
 
 /** Formats as "Ada", "Ada and Bo" or "Ada, Bo and 2 more". A writer whose short name is ambiguous is named in full. */
 export function writersShort(writers: readonly Writer[], max = 3): string {
-  return listedOrUnknown(distinctNames(writers, [writerShort, writerWords]), max);
+  return listedOrUnknown(distinctNames(writers, [writerShort, writerText]), max);
 }
 
 /** Formats as "Ada on Front desk and Bo on Workshop". */
-export function writersWords(writers: readonly Writer[], max = 3): string {
-  return listedOrUnknown(distinctNames(writers, [writerWords]), max);
+export function writersText(writers: readonly Writer[], max = 3): string {
+  return listedOrUnknown(distinctNames(writers, [writerText]), max);
 }
 
 /** The shortest unambiguous name of each writer, by member id. */
 export function writerNames(writers: readonly Writer[]): ReadonlyMap<string, string> {
-  const names = distinctNames(writers, [writerShort, writerWords]);
+  const names = distinctNames(writers, [writerShort, writerText]);
   return new Map(unique(writers).map(({ memberId }, index) => [memberId, names[index] ?? '']));
 }
 
 /** Formats as "on Front desk and Workshop". Omits writers without a person, whose name is already the device. */
-export function devicesWords(writers: readonly Writer[]): string {
+export function devicesText(writers: readonly Writer[]): string {
   const devices = unique(writers)
     .filter(({ device, person }) => device !== '' && person !== null)
     .map(({ device }) => device);
-  return devices.length === 0 ? '' : t('onDevices', { devices: listed([...new Set(devices)]) });
+  return devices.length === 0 ? '' : t('onDevices', { devices: formatNames([...new Set(devices)]) });
 }
 
 function unique(writers: readonly Writer[]): readonly Writer[] {
@@ -97,12 +97,12 @@ function distinctNames(
     all.every((other) => other === writer || formats.every((format) => format(other) !== name));
   return all.map((writer) => {
     const format = formats.find((one) => isUnique(one(writer), writer));
-    return format === undefined ? `${writerWords(writer)} (${shortId(writer)})` : format(writer);
+    return format === undefined ? `${writerText(writer)} (${shortId(writer)})` : format(writer);
   });
 }
 
 function listedOrUnknown(names: readonly string[], max: number): string {
-  return names.length === 0 ? t('unknownWriter') : listed(names, max);
+  return names.length === 0 ? t('unknownWriter') : formatNames(names, max);
 }
 
 /** Uses the end of the id, because all ids begin alike. */

@@ -4,13 +4,13 @@ import { newWriteId } from '../../main/shared/write-id.ts';
 import type { Client } from './client.ts';
 
 /** To retry a failed write, pass its write id again. */
-export async function putOrHere(client: Pick<Client, 'put'>, params: Params<'put'>): Promise<WriteResult> {
+export async function putWithFallback(client: Pick<Client, 'put'>, params: Params<'put'>): Promise<WriteResult> {
   const result = await client.put({ writeId: newWriteId(), ...params, fallback: true });
   rememberWrite(client, params, result);
   return result;
 }
 
-export function deleteOrHere(client: Pick<Client, 'delete'>, params: Params<'delete'>): Promise<WriteResult> {
+export function deleteWithFallback(client: Pick<Client, 'delete'>, params: Params<'delete'>): Promise<WriteResult> {
   return client.delete({ writeId: newWriteId(), ...params, fallback: true });
 }
 

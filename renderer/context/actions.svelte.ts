@@ -15,7 +15,7 @@ export class Actions {
   #offers = $state.raw<readonly (readonly Action[])[]>([]);
 
   /** The available actions, those of the most recently opened view first. */
-  get now(): readonly Action[] {
+  get available(): readonly Action[] {
     return this.#offers.flat().filter((action) => action.can?.() ?? true);
   }
 
@@ -27,7 +27,7 @@ export class Actions {
 
   /** Runs the open view's `print` action, which prints all of its content. Without one, prints the page. */
   print(): void {
-    const action = this.now.find(({ id }) => id === 'print');
+    const action = this.available.find(({ id }) => id === 'print');
     if (action === undefined) window.print();
     else action.run();
   }

@@ -9,26 +9,26 @@ import { compareNames } from '../ui/name-order.ts';
 import { writerAt, writerShort, type Writer } from '../client/writer.ts';
 import { Actions } from './actions.svelte.ts';
 import { isChange, isCode, messageOf, type Client, type Unsubscribe } from '../client/client.ts';
-import { conflictCountWords } from './conflict-count.ts';
+import { formatConflictCount } from './conflict-count.ts';
 import { Desktop } from './desktop.svelte.ts';
 import { CONFLICTS_SHOWN } from '../client/preconnect.ts';
 import { FirstPage } from '../client/first-page.ts';
 import { FoldersWithNotes } from './folders-with-notes.ts';
 import { Layers } from '../ui/layers.ts';
-import type { LinkState } from '../client/connection.ts';
-import { lostWords } from '../client/lost-words.ts';
-import { MadeFolders } from './made-folders.svelte.ts';
+import type { ConnectionState } from '../client/connection.ts';
+import { connectionLostText } from '../client/connection-text.ts';
+import { CreatedFolders } from './created-folders.svelte.ts';
 import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
-import { WentBack } from './restores.svelte.ts';
+import { Restores } from './restores.svelte.ts';
 import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
 import { Router } from './router.svelte.ts';
 import { Theme } from '../ui/theme.svelte.ts';
-import { WindowLife } from '../client/window-life.ts';
+import { WindowPresence } from '../client/window-presence.ts';
 import { t } from './messages.ts';
 
 export const [getApp, setApp] = createContext<App>();
@@ -67,9 +67,9 @@ export class App {
   readonly router = new Router();
   readonly theme = new Theme();
   readonly clock = new Clock();
-  readonly life = new WindowLife(window.navigator.locks);
+  readonly presence = new WindowPresence(window.navigator.locks);
   readonly overlays = new Overlays();
-  readonly wentBack = new WentBack();
+  readonly restores = new Restores();
   readonly layers = new Layers();
   readonly actions = new Actions();
   readonly moves = new Moves(this, (kind, words, undo) =>
@@ -86,29 +86,29 @@ export class App {
     () => ('bucket' in this.router.route ? this.router.route.bucket : undefined) ?? this.buckets?.[0] ?? '',
   );
 
-  link = $state<LinkState>('connecting');
+  connection = $state<ConnectionState>('connecting');
   status = $state.raw<Status | null>(null);
   members = $state.raw<readonly MemberInfo[]>([]);
   #withNotes = $state.raw<readonly string[] | null>(null);
-  readonly made: MadeFolders;
+  readonly createdFolders: CreatedFolders;
   /** Folders that have content or were created explicitly. `null` until loaded. */
   readonly buckets = $derived.by(
-    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.made.all])].toSorted(compareNames),
+    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.createdFolders.all])].toSorted(compareNames),
   );
   /** Includes folders whose keys are all deleted, because the trash lists them. */
   allBuckets = $state.raw<readonly string[]>([]);
   /** The first page of the conflict inbox. `null` until loaded. */
   conflicts = $state.raw<ConflictPage | null>(null);
   /** The error of each part's last refresh, if it failed. */
-  troubles = $state.raw<Readonly<Partial<Record<'team' | 'conflicts' | 'buckets', string>>>>({});
-  readonly trouble = $derived(this.troubles.team ?? this.troubles.conflicts ?? this.troubles.buckets ?? null);
+  errors = $state.raw<Readonly<Partial<Record<'team' | 'conflicts' | 'buckets', string>>>>({});
+  readonly error = $derived(this.errors.team ?? this.errors.conflicts ?? this.errors.buckets ?? null);
 
   /** Empty if no conflict is known. */
-  readonly conflictCount = $derived(conflictCountWords(this.conflicts));
+  readonly conflictCount = $derived(formatConflictCount(this.conflicts));
   /** Whether this window runs on a paired phone. */
   readonly isPhone = $derived(this.status?.phone !== undefined);
   /** The message to show while the connection is lost. */
-  readonly lostWords = $derived(lostWords(this.status, window.location));
+  readonly connectionLostText = $derived(connectionLostText(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);
   readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerAt(member)])));
   /** The team's default N, capped at the number of members. Used until a key's placement is known. */
@@ -127,18 +127,18 @@ export class App {
 
   constructor(client: Client) {
     this.client = client;
-    this.made = new MadeFolders(client);
+    this.createdFolders = new CreatedFolders(client);
     this.#folders = new FoldersWithNotes(client);
-    client.explainLoss(() => this.lostWords);
-    client.onLink((state) => {
-      this.link = state;
+    client.setLossMessage(() => this.connectionLostText);
+    client.onConnection((state) => {
+      this.connection = state;
       if (state !== 'open') return;
       if (untrack(() => this.status) === null) this.#prefetchFirstPage();
       void this.refresh();
     });
     client.onEvent((event) => this.#onEvent(event));
     setInterval(() => {
-      if (this.link === 'open' && !document.hidden) void this.refreshTeam();
+      if (this.connection === 'open' && !document.hidden) void this.refreshTeam();
     }, POLL_MS);
   }
 
@@ -179,9 +179,9 @@ export class App {
 
   /** Calls `handler` when events may have been missed: after a reconnect, or when this window fell behind. */
   onReconnect(handler: () => void): Unsubscribe {
-    let seen = untrack(() => this.link);
+    let seen = untrack(() => this.connection);
     const stops = [
-      this.client.onLink((state) => {
+      this.client.onConnection((state) => {
         if (state === 'open' && seen !== 'open') handler();
         seen = state;
       }),
@@ -209,9 +209,9 @@ export class App {
       this.status = await status;
       this.#refreshed('status');
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
-      if (this.status.team !== null) void this.made.look();
+      if (this.status.team !== null) void this.createdFolders.refresh();
       if (this.#areFoldersPartial) void this.#findNewFolder();
-      if (this.isPhone) this.#phoneKey.look(Date.now());
+      if (this.isPhone) this.#phoneKey.renewIfDue(Date.now());
       this.#refreshed('members');
     });
   }
@@ -248,7 +248,7 @@ export class App {
       this.allBuckets = all;
       this.#withNotes = this.#folders.of(all);
       // Empty folders are removed from the list afterwards, without delaying it.
-      void this.#folders.look(all).then((foundEmpty) => {
+      void this.#folders.check(all).then((foundEmpty) => {
         if (foundEmpty) this.#withNotes = this.#folders.of(all);
       });
     });
@@ -265,7 +265,7 @@ export class App {
   /** Prefetches the bucket in the URL. Without one, the list fetches its rows once the folders are known. */
   #prefetchFirstPage(): void {
     const { route } = this.router;
-    if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.ask(this.client, route.bucket);
+    if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.prefetch(this.client, route.bucket);
   }
 
   #onEvent(event: ApiEvent): void {
@@ -314,13 +314,13 @@ export class App {
     }, AFTER_WRITE_MS);
   }
 
-  async #attempt(what: keyof App['troubles'], refresh: () => Promise<void>): Promise<void> {
+  async #attempt(what: keyof App['errors'], refresh: () => Promise<void>): Promise<void> {
     try {
       await refresh();
-      this.troubles = { ...this.troubles, [what]: undefined };
+      this.errors = { ...this.errors, [what]: undefined };
     } catch (error) {
-      const isError = this.link === 'open' && !isCode(error, 'NO_TEAM');
-      this.troubles = { ...this.troubles, [what]: isError ? messageOf(error) : undefined };
+      const isError = this.connection === 'open' && !isCode(error, 'NO_TEAM');
+      this.errors = { ...this.errors, [what]: isError ? messageOf(error) : undefined };
     }
   }
 }

@@ -11,11 +11,11 @@ export class Desktop {
   state = $state.raw<DesktopState | null>(null);
 
   /** Whether the page runs in the desktop app. */
-  readonly isThere = window.ringleaf?.desktop === true;
+  readonly isAvailable = window.ringleaf?.desktop === true;
 
   /** @param folder Returns the open folder, in which the menu's "New note" creates the note. */
   constructor(overlays: Overlays, actions: Pick<Actions, 'print'>, folder: () => string) {
-    if (!this.isThere) return;
+    if (!this.isAvailable) return;
     window.addEventListener('message', (event: MessageEvent<unknown>) => {
       if (event.source !== window || !isFromShell(event.data)) return;
       if (event.data.type === 'ringleaf-desktop-state') this.state = event.data.detail as DesktopState;
@@ -23,28 +23,28 @@ export class Desktop {
       else if (event.data.detail === 'print') actions.print();
       else overlays.show(event.data.detail as Exclude<DesktopCommand, 'print'>);
     });
-    this.ask({ type: 'state' });
+    this.send({ type: 'state' });
   }
 
   set(name: Switch, on: boolean): void {
-    this.ask({ type: 'change', change: { [name]: on } });
+    this.send({ type: 'change', change: { [name]: on } });
   }
 
   /** Reports whether uploads are running. The desktop app waits for them before it quits. */
-  tellAdding(isAdding: boolean): void {
-    if (this.isThere) this.ask({ type: 'adding', isAdding });
+  setUploading(isAdding: boolean): void {
+    if (this.isAvailable) this.send({ type: 'adding', isAdding });
   }
 
   /** Sets the language of the tray, the menus and the notifications. */
   setLanguage(choice: LanguageChoice): void {
-    if (this.isThere) this.ask({ type: 'language', choice });
+    if (this.isAvailable) this.send({ type: 'language', choice });
   }
 
   setGoMenu(entries: readonly GoMenuEntry[]): void {
-    if (this.isThere) this.ask({ type: 'go-menu', entries });
+    if (this.isAvailable) this.send({ type: 'go-menu', entries });
   }
 
-  ask(request: DesktopRequest): void {
+  send(request: DesktopRequest): void {
     window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
   }
 }

@@ -30,7 +30,7 @@ export class FoldersWithNotes {
   }
 
   /** Checks the unchecked folders. Returns true if any of them is empty. */
-  async look(folders: readonly string[]): Promise<boolean> {
+  async check(folders: readonly string[]): Promise<boolean> {
     let foundEmpty = false;
     await eachLimit(
       folders.filter((folder) => !this.#hasContent.has(folder)),

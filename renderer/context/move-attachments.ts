@@ -10,10 +10,10 @@ import { freeKey } from '../client/free-key.ts';
 import type { Renamed } from '../../main/shared/links/relink.ts';
 import type { Client } from '../client/client.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
-import { hasTwin, notesNaming, textOf, type Carried, type Moved } from './relink-moved.ts';
-import { copyRecord, moveRecord, type Copied } from './moving.ts';
+import { hasTwin, notesMentioning, textOf, type MovedAttachments, type Moved } from './relink-moved.ts';
+import { copyRecord, moveRecord, type Copied } from './move-record.ts';
 import { readKey } from '../../main/shared/reads.ts';
-import { deleteOrHere } from '../client/writing.ts';
+import { deleteWithFallback } from '../client/writing.ts';
 import { linksIn, isFile } from '../../main/shared/links/attachments.ts';
 
 type CarryClient = Pick<Client, 'get' | 'put' | 'delete' | 'getBucket' | 'keys' | 'search'>;
@@ -25,7 +25,11 @@ const FILES_MAX = 500;
  * @param before The result of the move to undo.
  * @throws The same errors as `moveRecord`.
  */
-export async function carryRecord(client: CarryClient, { from, to }: Moved, before?: Carried): Promise<Carried> {
+export async function moveWithAttachments(
+  client: CarryClient,
+  { from, to }: Moved,
+  before?: MovedAttachments,
+): Promise<MovedAttachments> {
   const { siblings } = await readKey(client, from);
   const links = await linksIn(siblings, from);
   const files =
@@ -51,14 +55,14 @@ export async function carryRecord(client: CarryClient, { from, to }: Moved, befo
     // Remove the copied files, unless the note now exists under the new title and needs them.
     const isGone = copied.length > 0 && (await isNothingAt(client, to).catch(() => false));
     for (const { to: copy, copies } of isGone ? copied : [])
-      for (const context of copies) await deleteOrHere(client, { ...copy, context }).catch(() => undefined);
+      for (const context of copies) await deleteWithFallback(client, { ...copy, context }).catch(() => undefined);
     throw error;
   }
   // A concurrent write under the old title survives the move and still needs the old files.
   const isSourceGone = copied.length === 0 || (await isNothingAt(client, from).catch(() => false));
   // If a deletion fails, the file exists twice and is visible in its folder. Nothing is lost.
   for (const { from: old, read } of isSourceGone ? copied : [])
-    await deleteOrHere(client, { ...old, context: read.context }).catch(() => undefined);
+    await deleteWithFallback(client, { ...old, context: read.context }).catch(() => undefined);
   return { files: movedFiles, texts };
 }
 
@@ -70,7 +74,7 @@ async function isNothingAt(client: CarryClient, name: KeyName): Promise<boolean>
 /** @param texts Receives each rewritten text, mapped to its original. */
 async function createRewriter(
   renamed: Renamed,
-  before: Carried | undefined,
+  before: MovedAttachments | undefined,
   texts: Map<string, string>,
 ): Promise<(version: Sibling) => Sibling> {
   const [{ relinked }, { recordMoved }] = await Promise.all([
@@ -121,7 +125,7 @@ async function filesOf(client: CarryClient, links: readonly KeyName[], { from, t
 
 /** Returns true if the search was incomplete, because another link cannot be ruled out. */
 async function isLinkedElsewhere(client: CarryClient, file: KeyName, note: KeyName): Promise<boolean> {
-  const { names, isWhole } = await notesNaming(client, file.key);
+  const { names, isWhole } = await notesMentioning(client, file.key);
   if (!isWhole) return true;
   for (const { bucket, key } of names) {
     const name = { bucket, key };

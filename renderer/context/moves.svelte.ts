@@ -2,12 +2,12 @@
 import type { KeyName, Params } from '../../main/contract/index.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
-import { carryRecord } from './move-attachments.ts';
+import { moveWithAttachments } from './move-attachments.ts';
 import { messageOf, type Client } from '../client/client.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
-import type { MadeFolders } from './made-folders.svelte.ts';
-import { AT_ONCE, followMoved, type Carried, type Moved } from './relink-moved.ts';
-import { copyRecord, moveRecord } from './moving.ts';
+import type { CreatedFolders } from './created-folders.svelte.ts';
+import { CONCURRENCY, relinkMoved, type MovedAttachments, type Moved } from './relink-moved.ts';
+import { copyRecord, moveRecord } from './move-record.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 
@@ -31,7 +31,7 @@ interface MovePorts {
   readonly router: Pick<Router, 'route' | 'replace'>;
   readonly beginBucket: (bucket: string) => Promise<void>;
   readonly refreshBuckets: () => Promise<void>;
-  readonly made: Pick<MadeFolders, 'all' | 'rename'>;
+  readonly createdFolders: Pick<CreatedFolders, 'all' | 'rename'>;
 }
 interface FolderNames {
   readonly from: string;
@@ -48,7 +48,7 @@ export class Moves {
   readonly #texts = new Set<OpenText>();
   #isStopped = false;
   /** The item that the move dialog is open for. */
-  asked = $state.raw<Movable | null>(null);
+  dialogItem = $state.raw<Movable | null>(null);
   error = $state<string | null>(null);
   /** `null` when idle. A move of several records runs in the background. */
   progress = $state.raw<{ readonly done: number; readonly of: number } | null>(null);
@@ -64,13 +64,13 @@ export class Moves {
     this.#announce = announce;
   }
 
-  ask(what: Movable): void {
+  openDialog(what: Movable): void {
     this.error = null;
-    this.asked = what;
+    this.dialogItem = what;
   }
 
   cancel(): void {
-    this.asked = null;
+    this.dialogItem = null;
   }
 
   /** Stops the running move. Records that have already moved stay moved. */
@@ -95,7 +95,7 @@ export class Moves {
    * @param typed The destination. It is normalized to NFC, as members store names.
    * @returns Whether the move succeeded.
    */
-  async go(what: Movable, typed: KeyName): Promise<boolean> {
+  async move(what: Movable, typed: KeyName): Promise<boolean> {
     const to = { bucket: typed.bucket.normalize('NFC'), key: typed.key.normalize('NFC') };
     if (this.progress !== null) {
       this.error = t('moveBusy');
@@ -126,7 +126,7 @@ export class Moves {
       return true;
     } catch (error) {
       const why = messageOf(error);
-      if (this.asked === null || this.asked === what) this.error = why;
+      if (this.dialogItem === null || this.dialogItem === what) this.error = why;
       if (this.progress.of > 1) this.#announce('error', why);
       return false;
     } finally {
@@ -137,7 +137,7 @@ export class Moves {
 
   /** Leaves the dialog open if it has since been opened for another item. */
   #closeDialog(): void {
-    if (this.asked === this.#moving) this.asked = null;
+    if (this.dialogItem === this.#moving) this.dialogItem = null;
   }
 
   /** Saves this window's pending changes to a record. */
@@ -176,7 +176,7 @@ export class Moves {
       );
       after = page.next;
     }
-    if (found.length === 0 && (prefix !== '' || !this.#app.made.all.includes(bucket)))
+    if (found.length === 0 && (prefix !== '' || !this.#app.createdFolders.all.includes(bucket)))
       throw new Error(t('folderEmpty'));
     return found;
   }
@@ -207,20 +207,20 @@ export class Moves {
   /** Moves one record of a folder. */
   async #move(move: Moved): Promise<Moved> {
     const hadLike = await moveRecord(this.#app.client, move.from, move.to, { isInFolder: true });
-    return { ...move, hadLike };
+    return { ...move, hadIdentical: hadLike };
   }
 
-  async #undoOne({ from, to, carried, hadLike }: Moved): Promise<Moved> {
+  async #undoOne({ from, to, attachments, hadIdentical }: Moved): Promise<Moved> {
     const back = { from: to, to: from };
-    if (carried !== undefined) return this.#moveWithAttachments(back, carried);
-    if (hadLike !== true) return this.#move(back);
+    if (attachments !== undefined) return this.#moveWithAttachments(back, attachments);
+    if (hadIdentical !== true) return this.#move(back);
     await copyRecord(this.#app.client, to, from);
-    return { ...back, hadLike };
+    return { ...back, hadIdentical };
   }
 
   /** @param before The result of the move to undo. */
-  async #moveWithAttachments({ from, to }: Moved, before?: Carried): Promise<Moved> {
-    return { from, to, carried: await carryRecord(this.#app.client, { from, to }, before) };
+  async #moveWithAttachments({ from, to }: Moved, before?: MovedAttachments): Promise<Moved> {
+    return { from, to, attachments: await moveWithAttachments(this.#app.client, { from, to }, before) };
   }
 
   /** `folder` holds the old and new name if a whole bucket is renamed. */
@@ -252,7 +252,7 @@ export class Moves {
     const stayed: Moved[] = [];
     let why = '';
     this.progress = { done: 0, of: moves.length };
-    await eachLimit(moves, AT_ONCE, async (move) => {
+    await eachLimit(moves, CONCURRENCY, async (move) => {
       try {
         if (this.#isStopped) stayed.push(move);
         else {
@@ -271,8 +271,8 @@ export class Moves {
 
   /** Renames an explicitly created folder and updates the route. An empty folder has no note that would do either. */
   async #renameFolder({ from, to }: FolderNames, notes: number): Promise<void> {
-    const { made, router } = this.#app;
-    await made.rename(from, to).catch((error: unknown) => {
+    const { createdFolders, router } = this.#app;
+    await createdFolders.rename(from, to).catch((error: unknown) => {
       // A folder with notes is listed anyway, so the error matters only for an empty one.
       if (notes === 0) throw error;
     });
@@ -296,7 +296,7 @@ export class Moves {
       }
       if (back.length > 0) {
         this.#leaveEmptied(back);
-        await this.#updateLinks(back.filter(({ hadLike }) => hadLike !== true));
+        await this.#updateLinks(back.filter(({ hadIdentical }) => hadIdentical !== true));
       }
       if (stayed.length === 0) return;
       const message =
@@ -312,7 +312,7 @@ export class Moves {
 
   /** Updates the links to the moved records, and returns sentences that report the outcome. */
   async #updateLinks(moved: readonly Moved[]): Promise<string> {
-    const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({
+    const { notes, isPartial } = await relinkMoved(this.#app.client, moved).catch(() => ({
       notes: 0,
       isPartial: true,
     }));
@@ -321,7 +321,7 @@ export class Moves {
   }
 
   /** The identity of a record's editor. It survives a teammate's rename, so that the user can keep typing. */
-  placeOf(name: KeyName): string {
+  editorIdOf(name: KeyName): string {
     const id = idOf(name);
     if (id === this.#followed?.id) return this.#followed.place;
     return id === this.#followed?.place ? `${id}:again` : id;
@@ -330,7 +330,7 @@ export class Moves {
   /** Follows a teammate's rename or move of the open record. Returns false if the record is not open. */
   follow(from: KeyName, to: KeyName, by: string): boolean {
     if (!this.#isOpen(from)) return false;
-    this.#followed = { id: idOf(to), place: this.placeOf(from) };
+    this.#followed = { id: idOf(to), place: this.editorIdOf(from) };
     this.#app.router.replace({ screen: 'keys', ...to });
     const names = { person: by, from: visible(from.key), to: visible(to.key), folder: visible(to.bucket) };
     this.#announce('info', t(from.bucket === to.bucket ? 'renamedByOther' : 'movedByOther', names));

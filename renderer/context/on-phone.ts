@@ -2,9 +2,9 @@
  * Allowlists of the screens and commands that a paired phone is offered. The member refuses the calls that all others
  * need.
  */
-import { SCREENS, type MenuLine, type Screen } from './screens.ts';
+import { SCREENS, type MenuEntry, type Screen } from './screens.ts';
 
-const MENU_LINES: readonly MenuLine[] = ['keys', 'conflicts'];
+const MENU_LINES: readonly MenuEntry[] = ['keys', 'conflicts'];
 
 const COMMANDS: ReadonlySet<string> = new Set([
   'keys',
@@ -35,13 +35,13 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'save-file',
 ]);
 
-export function isLineOnPhone(line: MenuLine): boolean {
+export function isMenuEntryOnPhone(line: MenuEntry): boolean {
   return MENU_LINES.includes(line);
 }
 
 export function isScreenOnPhone(screen: Screen): boolean {
   const { menu } = SCREENS[screen];
-  return menu !== null && isLineOnPhone(menu);
+  return menu !== null && isMenuEntryOnPhone(menu);
 }
 
 export function isCommandOnPhone({ id, kind }: { readonly id: string; readonly kind: string }): boolean {

@@ -16,11 +16,11 @@ export type Overlay =
   | 'doctor'
   | null;
 
-export interface Begun {
+export interface NewKey {
   readonly kind: KeyKind;
   readonly text: string | undefined;
   /** The key is saved immediately, even while it is empty. */
-  readonly isWanted: boolean;
+  readonly savesAtOnce: boolean;
 }
 
 export class Overlays {
@@ -32,42 +32,42 @@ export class Overlays {
   /** The kind of the new key. `null` derives it from the name. */
   newKeyKind = $state<KeyKind | null>(null);
   /** Counts spreadsheet imports. Each one switches its folder to the table view. */
-  sheetsTaken = $state(0);
+  sheetImports = $state(0);
   /** The folder of the last import. Its table takes the focus when it is mounted. */
-  arrivedIn = $state<string | null>(null);
+  importedInto = $state<string | null>(null);
   exportFormat = $state<'csv' | 'xlsx' | null>(null);
   /** The records to export as a spreadsheet, or `null` for the whole folder. */
   exportKeys = $state.raw<readonly string[] | null>(null);
   /** The state of the spreadsheet import dialog. `file` is `null` until the user picks one. */
   sheet = $state.raw<{ readonly folder: string; readonly file: File | null } | null>(null);
   /** The search query that led to a note. The editor scrolls to its first match. */
-  sought = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
+  searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /**
    * The state of the restore dialog. `keys` is `null` for the whole folder. `gone` is a finished restore that can be
    * undone.
    */
-  back = $state.raw<{
+  restore = $state.raw<{
     readonly bucket: string;
     readonly keys: readonly string[] | null;
     readonly gone?: Restore;
   } | null>(null);
   /** An archived store that the import dialog reads instead of a file. */
-  setAside = $state.raw<SetAsideStore | null>(null);
+  archive = $state.raw<SetAsideStore | null>(null);
   #holds = 0;
   #yields = 0;
-  #newKey: ({ readonly name: KeyName } & Begun) | null = null;
+  #newKey: ({ readonly name: KeyName } & NewKey) | null = null;
 
   show(overlay: Exclude<Overlay, null>): void {
     if (this.#holds > 0) return;
-    [this.sheet, this.exportFormat, this.exportKeys, this.back, this.setAside] = [null, null, null, null, null];
+    [this.sheet, this.exportFormat, this.exportKeys, this.restore, this.archive] = [null, null, null, null, null];
     this.open = overlay;
   }
 
   /** Opens the import dialog for an archived store on this device. */
-  showSetAside(store: SetAsideStore): void {
+  showArchive(store: SetAsideStore): void {
     if (this.#holds > 0) return;
     this.show('import');
-    this.setAside = store;
+    this.archive = store;
   }
 
   /** Keeps other overlays from replacing the open one. Returns a function that releases the hold. */
@@ -80,39 +80,39 @@ export class Overlays {
    * Lets a dropped or pasted file close the open overlay, which has no input to lose. Returns a function that reverts
    * this.
    */
-  giveWay(): () => void {
+  allowFileDrop(): () => void {
     this.#yields += 1;
     return () => void (this.#yields -= 1);
   }
 
-  get givesWay(): boolean {
+  get allowsFileDrop(): boolean {
     return this.#yields > 0;
   }
 
   /** Opens the spreadsheet import dialog. @param folder Empty to name the folder after the file. */
   showSheet(folder: string, file: File | null = null): void {
     if (this.#holds > 0) return;
-    [this.open, this.back] = [null, null];
+    [this.open, this.restore] = [null, null];
     this.sheet = { folder, file };
   }
 
   /** Opens the dialog that restores a folder, or some of its records, to an earlier time. */
-  showBack(bucket: string, keys: readonly string[] | null): void {
+  showRestore(bucket: string, keys: readonly string[] | null): void {
     if (this.#holds > 0) return;
     [this.open, this.sheet] = [null, null];
-    this.back = { bucket, keys };
+    this.restore = { bucket, keys };
   }
 
   /** Opens the dialog that offers to undo a restore. */
-  showGone(gone: Restore): void {
-    this.showBack(gone.bucket, gone.keys);
-    if (this.back !== null) this.back = { ...this.back, gone };
+  showUndoRestore(gone: Restore): void {
+    this.showRestore(gone.bucket, gone.keys);
+    if (this.restore !== null) this.restore = { ...this.restore, gone };
   }
 
   /** Undoes a spreadsheet import and shows the progress. */
   undoImport(gone: Restore): void {
-    this.showGone(gone);
-    if (this.back?.gone === gone) void gone.undo();
+    this.showUndoRestore(gone);
+    if (this.restore?.gone === gone) void gone.undo();
   }
 
   /** Opens the export dialog for the open folder, or for the given records. */
@@ -130,28 +130,28 @@ export class Overlays {
 
   /** Marks the key that is opened next as new. @param text Initial text that replaces the kind's template. */
   beginKey(name: KeyName, kind: KeyKind, text?: string): void {
-    this.#newKey = { name, kind, text, isWanted: true };
+    this.#newKey = { name, kind, text, savesAtOnce: true };
   }
 
   /** Marks the key that is opened next as a possible new note. It is saved only once the user types in it. */
   offerNote(name: KeyName): void {
-    this.#newKey = { name, kind: 'note', text: undefined, isWanted: false };
+    this.#newKey = { name, kind: 'note', text: undefined, savesAtOnce: false };
   }
 
   /** Whether the key is marked as new. */
-  isBegun({ bucket, key }: KeyName): boolean {
+  isNewKey({ bucket, key }: KeyName): boolean {
     return this.#newKey?.name.bucket === bucket && this.#newKey.name.key === key;
   }
 
   /** Returns the key's "new" mark, if it has one, and clears any mark. */
-  takeKind({ bucket, key }: KeyName): Begun | null {
+  takeNewKey({ bucket, key }: KeyName): NewKey | null {
     const begun = this.#newKey;
     this.#newKey = null;
     return begun?.name.bucket === bucket && begun.name.key === key ? begun : null;
   }
 
   close(): void {
-    [this.open, this.sheet, this.back] = [null, null, null];
+    [this.open, this.sheet, this.restore] = [null, null, null];
   }
 }
 

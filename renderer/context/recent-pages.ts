@@ -48,7 +48,7 @@ export class RecentPages {
 }
 
 /** Drops pages that are known to be gone, and updates the content types. Pages that cannot be checked are kept. */
-export async function stillThere(
+export async function existingPages(
   client: Pick<Api, 'keys'>,
   pages: readonly RecentPage[],
 ): Promise<readonly RecentPage[]> {

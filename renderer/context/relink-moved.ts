@@ -7,28 +7,28 @@ import { encodedPart, titleOf } from '../../main/shared/links/targets.ts';
 import type { Client } from '../client/client.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
 import { mapLimit } from '../../main/shared/each-limit.ts';
-import { questionOf } from '../../main/shared/question.ts';
+import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { readKey } from '../../main/shared/reads.ts';
 import { asText } from '../client/sibling.ts';
-import { putOrHere } from '../client/writing.ts';
+import { putWithFallback } from '../client/writing.ts';
 
 export interface Moved {
   readonly from: KeyName;
   readonly to: KeyName;
   /** Set if the record's own links were already rewritten and its attachments were moved with it. */
-  readonly carried?: Carried;
+  readonly attachments?: MovedAttachments;
   /** Identical contents were already at the destination. An undo leaves them there, along with the links to them. */
-  readonly hadLike?: boolean;
+  readonly hadIdentical?: boolean;
 }
 
 /** The data needed to undo the move of a note with attachments. */
-export interface Carried {
+export interface MovedAttachments {
   readonly files: readonly Moved[];
   /** Maps each rewritten text to its original. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
-export interface Followed {
+export interface RelinkResult {
   /** The number of notes whose links were rewritten. */
   readonly notes: number;
   /** Some notes could not be searched or written, so old links may remain. */
@@ -38,7 +38,7 @@ export interface Followed {
 type FollowClient = Pick<Client, 'get' | 'put' | 'search'>;
 
 /** Calls spend most of their time waiting for other devices, so many can run in parallel. */
-export const AT_ONCE = 16;
+export const CONCURRENCY = 16;
 const PAGE_HITS = 100;
 const NOTES_MAX = 2_000;
 
@@ -54,21 +54,22 @@ interface Step {
   readonly renamed: Renamed;
 }
 
-export async function followMoved(client: FollowClient, moved: readonly Moved[]): Promise<Followed> {
+export async function relinkMoved(client: FollowClient, moved: readonly Moved[]): Promise<RelinkResult> {
   const plans = new Map<string, { readonly name: KeyName; readonly steps: Step[] }>();
   const plan = (name: KeyName, step: Step): void => {
     const found = plans.get(idOf(name));
     if (found === undefined) plans.set(idOf(name), { name, steps: [step] });
     else found.steps.push(step);
   };
-  const named = await mapLimit(moved, AT_ONCE, async ({ from, to }) => {
-    const [twin, naming] = await Promise.all([hasTwin(client, from), notesNaming(client, from.key)]);
+  const named = await mapLimit(moved, CONCURRENCY, async ({ from, to }) => {
+    const [twin, naming] = await Promise.all([hasTwin(client, from), notesMentioning(client, from.key)]);
     return { renamed: { from, to, hasTwin: twin }, naming };
   });
   // A moved note's own links are relative to its old name. Links to files that moved with it usually stay valid.
   const files = moved.length > 1 ? moved : [];
   for (const [index, { renamed }] of named.entries())
-    if (moved[index]?.carried === undefined) plan(renamed.to, { note: renamed.from, renamed: { ...renamed, files } });
+    if (moved[index]?.attachments === undefined)
+      plan(renamed.to, { note: renamed.from, renamed: { ...renamed, files } });
   const own = new Set([...plans.keys(), ...moved.map(({ from }) => idOf(from))]);
   let isPartial = false;
   for (const { renamed, naming } of named) {
@@ -81,7 +82,7 @@ export async function followMoved(client: FollowClient, moved: readonly Moved[])
       if (mayLink && !own.has(idOf(name)) && !isSameKey(name, renamed.to)) plan(name, { note: name, renamed });
     }
   }
-  const results = await mapLimit([...plans.values()], AT_ONCE, (one) =>
+  const results = await mapLimit([...plans.values()], CONCURRENCY, (one) =>
     relink(client, one).catch(() => 'failed' as const),
   );
   return {
@@ -121,7 +122,7 @@ async function relink(client: FollowClient, { name, steps }: Plan): Promise<'cha
     text.value,
   );
   if (value === text.value) return 'same';
-  await putOrHere(client, { ...name, ...text, value, context });
+  await putWithFallback(client, { ...name, ...text, value, context });
   return 'changed';
 }
 
@@ -140,13 +141,13 @@ interface Naming extends KeyName {
 }
 
 /** Searches for notes and records that contain the key's title, plain or URL-encoded. */
-export async function notesNaming(
+export async function notesMentioning(
   client: Pick<Client, 'search'>,
   key: string,
 ): Promise<{ readonly names: readonly Naming[]; readonly isWhole: boolean }> {
   const title = titleOf(key);
   // `encodedPart` escapes parentheses, but other programs do not, so search for both forms.
-  const questions = new Set([title, encodeURIComponent(title), encodedPart(title)].map(questionOf));
+  const questions = new Set([title, encodeURIComponent(title), encodedPart(title)].map(toSearchQuery));
   const found = new Map<string, Naming>();
   let isWhole = true;
   for (const q of questions) {

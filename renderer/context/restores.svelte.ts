@@ -14,11 +14,11 @@ export interface Restore {
   undo(): Promise<void>;
 }
 
-export class WentBack {
+export class Restores {
   #all = $state.raw<readonly Restore[]>([]);
 
   /** The restores that can still be undone, newest first. */
-  readonly open = $derived(this.#all.filter(({ written, isRunning }) => written > 0 && !isRunning));
+  readonly undoable = $derived(this.#all.filter(({ written, isRunning }) => written > 0 && !isRunning));
 
   add(back: Restore): void {
     this.#all = [back, ...this.#all.filter((one) => one !== back && one.written > 0)];

@@ -14,7 +14,7 @@ interface NamesOf {
   readonly 'bucket? key?': { readonly bucket?: string; readonly key?: string };
 }
 
-interface ScreenEntry<Line = MenuLine> {
+interface ScreenEntry<Line = MenuEntry> {
   /** The first path segment. If two screens share it, the first whose required parameters are present wins. */
   readonly address: string;
   readonly takes: keyof NamesOf;
@@ -48,7 +48,7 @@ export const SCREENS = {
 
 export type Screen = keyof typeof SCREENS;
 /** A menu entry, named after the screen it opens. */
-export type MenuLine = NonNullable<(typeof SCREENS)[Screen]['menu']>;
+export type MenuEntry = NonNullable<(typeof SCREENS)[Screen]['menu']>;
 export type Route = { readonly [S in Screen]: { readonly screen: S } & NamesOf[(typeof SCREENS)[S]['takes']] }[Screen];
 
 export const ALL_SCREENS: readonly (ScreenEntry & { readonly screen: Screen })[] = (

@@ -12,7 +12,7 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
     const letter = (event.ctrlKey || event.metaKey) && !event.altKey ? event.key.toLowerCase() : '';
     if (letter === 'k') {
       event.preventDefault();
-      if (app.overlays.open === 'help' || !app.layers.cover(event)) app.overlays.show('palette');
+      if (app.overlays.open === 'help' || !app.layers.wasCovered(event)) app.overlays.show('palette');
       return;
     }
     // Electron has no built-in print shortcut.
@@ -33,5 +33,5 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
 
 /** Whether the screen should handle an unmodified key: the user is not typing and no dialog or menu is open. */
 export function isForScreen(app: Pick<App, 'layers'>, event: KeyboardEvent): boolean {
-  return !event.defaultPrevented && !app.layers.cover(event) && !isTyping(event);
+  return !event.defaultPrevented && !app.layers.wasCovered(event) && !isTyping(event);
 }

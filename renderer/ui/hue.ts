@@ -1,7 +1,7 @@
 const HUES = 5;
 
 /** A name's colour as a CSS value. */
-export function inkOf(name: string): string {
+export function colorOf(name: string): string {
   return `var(--sibling-${hueOf(name)})`;
 }
 

@@ -18,7 +18,7 @@ export class Layers {
   }
 
   /** Whether a layer was open when this key was pressed. */
-  cover(event: KeyboardEvent): boolean {
+  wasCovered(event: KeyboardEvent): boolean {
     return this.#covered.has(event);
   }
 

@@ -5,7 +5,7 @@ import { blobUrl } from './blob-url.ts';
 /** `given` means that a browser took the download. Browsers do not report the result. */
 export type SaveOutcome = { readonly outcome: 'given' } | Omit<FileSaved, 'url'>;
 
-export interface WhileSaving {
+export interface SaveOptions {
   /** Receives the number of bytes written. Only the desktop app reports it. */
   readonly onProgress?: (bytes: number) => void;
   readonly signal?: AbortSignal;
@@ -14,12 +14,12 @@ export interface WhileSaving {
 const REVOKE_AFTER_MS = 10_000;
 
 /** @param file The contents, or a URL to fetch them from. */
-export async function saveFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
+export async function saveFile(name: string, file: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> {
   return download(urlOf(file), name, saving);
 }
 
 /** Opens the file with the system's default program. Works only in the desktop app. */
-export async function openFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
+export async function openFile(name: string, file: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> {
   const url = urlOf(file);
   const acknowledged = nextMessage('ringleaf-desktop-state');
   send({ type: 'open-file', url });
@@ -31,7 +31,7 @@ function urlOf(file: Blob | string): string {
   return typeof file === 'string' ? file : blobUrl(file);
 }
 
-async function download(url: string, name: string, saving: WhileSaving): Promise<SaveOutcome> {
+async function download(url: string, name: string, saving: SaveOptions): Promise<SaveOutcome> {
   const saved = window.ringleaf?.desktop === true ? desktopResult(url, saving) : null;
   const link = document.createElement('a');
   link.href = url;
@@ -64,7 +64,7 @@ function nextMessage(type: string): Promise<void> {
 }
 
 /** Waits for the desktop app's result for the file at this URL. */
-function desktopResult(url: string, { onProgress, signal }: WhileSaving): Promise<FileSaved> {
+function desktopResult(url: string, { onProgress, signal }: SaveOptions): Promise<FileSaved> {
   return new Promise((resolve) => {
     const stop = (): void => send({ type: 'stop-file', url });
     const listen = ({ source, data }: MessageEvent<unknown>): void => {

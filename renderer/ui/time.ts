@@ -1,5 +1,5 @@
 /** Relative times and durations as text. */
-import { dateFormat } from './english-dates.ts';
+import { dateFormat } from './date-format.ts';
 import { t } from './messages.ts';
 
 const MINUTE_MS = 60_000;
@@ -32,7 +32,7 @@ export function exactTime(at: string): string {
 }
 
 /** Formats a duration in its largest unit: "4 s", "3 min". */
-export function spanWords(ms: number): string {
+export function formatDuration(ms: number): string {
   if (ms < 1_000) return t('underASecond');
   if (ms < MINUTE_MS) return t('seconds', { count: Math.round(ms / 1_000) });
   if (ms < HOUR_MS) return t('minutes', { count: Math.round(ms / MINUTE_MS) });
@@ -41,7 +41,7 @@ export function spanWords(ms: number): string {
 }
 
 /** Formats a past time to follow "Last seen": "at 14:02", "yesterday", "on Monday", "on 3 March". */
-export function seenWords(atMs: number, nowMs: number): string {
+export function formatLastSeen(atMs: number, nowMs: number): string {
   const days = calendarDaysBetween(atMs, nowMs);
   if (days <= 0) return t('atTime', { time: dateFormat({ timeStyle: 'short' }).format(atMs) });
   if (days === 1) return t('daysAgo', { count: 1 });

@@ -30,7 +30,7 @@ export function unseal(key: Buffer, sealed: Buffer): Buffer | undefined {
 }
 
 /** Seals the payload with an inverted checksum, so that every reader treats the row as damaged. */
-export function refusedRow(key: Buffer, payload: Buffer): Buffer {
+export function invalidatedRow(key: Buffer, payload: Buffer): Buffer {
   const sealed = seal(key, payload);
   for (let at = 0; at < CRC_BYTES; at += 1) sealed[at] = (sealed[at] ?? 0) ^ 0xff;
   return sealed;

@@ -51,15 +51,15 @@ export function parseObjectKey(key: Buffer): KeyRef | undefined {
 }
 
 export function partitionRange(partition: PartitionId): KeyRange {
-  return prefixRange(numbered('o', partition));
+  return prefixRange(partitionPrefix('o', partition));
 }
 
 export function leavesRange(partition: PartitionId, { first, last }: LeafSpan): KeyRange {
-  return { gte: numbered('o', partition, first), lt: prefixRange(numbered('o', partition, last)).lt };
+  return { gte: partitionPrefix('o', partition, first), lt: prefixRange(partitionPrefix('o', partition, last)).lt };
 }
 
 export function leafRowKey(partition: PartitionId, bucket: BucketName, leaf: number): Buffer {
-  return Buffer.concat([numbered('l', partition), Buffer.from(`${bucket}\0`), Buffer.of(leaf)]);
+  return Buffer.concat([partitionPrefix('l', partition), Buffer.from(`${bucket}\0`), Buffer.of(leaf)]);
 }
 
 /** Parses a key from `leafRowsRange`. */
@@ -70,7 +70,7 @@ export function parseLeafRowKey(key: Buffer): { readonly bucket: BucketName; rea
 }
 
 export function leafRowsRange(partition: PartitionId): KeyRange {
-  return prefixRange(numbered('l', partition));
+  return prefixRange(partitionPrefix('l', partition));
 }
 
 export const indexKey = (id: string): Buffer => Buffer.from(`i${id}`);
@@ -123,20 +123,20 @@ export function versionKey(id: string, slot: number): Buffer {
   return key;
 }
 
-export function partKey(key: Buffer, part: number): Buffer {
+export function chunkKey(key: Buffer, part: number): Buffer {
   return Buffer.concat([Buffer.from('p'), key, Buffer.of(0, part)]);
 }
 
-export function parsePartKey(key: Buffer): { readonly owner: Buffer; readonly part: number } {
+export function parseChunkKey(key: Buffer): { readonly owner: Buffer; readonly part: number } {
   return { owner: key.subarray(1, -2), part: key.at(-1) ?? 0 };
 }
 
 /** The chunks of all objects in a leaf. */
-export function partsRange(partition: PartitionId, leaf: number): KeyRange {
-  return prefixRange(Buffer.concat([Buffer.from('p'), numbered('o', partition, leaf)]));
+export function chunksRange(partition: PartitionId, leaf: number): KeyRange {
+  return prefixRange(Buffer.concat([Buffer.from('p'), partitionPrefix('o', partition, leaf)]));
 }
 
-export const hintPartsRange = (): KeyRange => prefixRange(Buffer.from('ph'));
+export const hintChunksRange = (): KeyRange => prefixRange(Buffer.from('ph'));
 export const isHintKey = (key: Buffer): boolean => key[0] === 0x68;
 
 export const metaKey = (name: string): Buffer => Buffer.from(`m${name}`);
@@ -161,7 +161,7 @@ export function prefixRange(prefix: Buffer): KeyRange {
 }
 
 /** The key prefix of a partition, or of one of its leaves. */
-export function numbered(family: 'o' | 'l', partition: PartitionId, leaf?: number): Buffer {
+export function partitionPrefix(family: 'o' | 'l', partition: PartitionId, leaf?: number): Buffer {
   const key = Buffer.allocUnsafe(leaf === undefined ? 3 : 4);
   key.write(family);
   key.writeUInt16BE(partition, 1);

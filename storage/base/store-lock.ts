@@ -10,12 +10,12 @@ import { StoreLockedError, describeError } from './errors.ts';
  * Do not call this in the process that has the store open: on POSIX systems it would release that lock.
  * @throws StoreLockedError, or an I/O error.
  */
-export async function refuseInUse(dir: string): Promise<void> {
+export async function assertUnlocked(dir: string): Promise<void> {
   if (!existsSync(dir)) return;
   try {
     await new ClassicLevel(dir).open({ createIfMissing: false, errorIfExists: true });
   } catch (error) {
-    if (!isAnswer(error)) throw lockedOr(error, dir);
+    if (!isExpectedFailure(error)) throw lockedOr(error, dir);
   }
 }
 
@@ -25,5 +25,5 @@ export function lockedOr(error: unknown, dir: string): unknown {
   return new StoreLockedError(`another process uses the store in ${dir}`, { cause: error });
 }
 
-const isAnswer = (error: unknown): boolean =>
+const isExpectedFailure = (error: unknown): boolean =>
   /\((error_if_exists|create_if_missing) is (true|false)\)$/.test(describeError(error).message);

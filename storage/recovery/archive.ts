@@ -8,9 +8,9 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 
 /** Exists in an archived store once the user has been notified. */
-const TOLD_FILE = 'ringleaf-told';
+const REPORTED_FILE = 'ringleaf-told';
 /** Contains the number of records that were salvaged from an archived store. */
-const MENDED_FILE = 'ringleaf-mended';
+const SALVAGED_FILE = 'ringleaf-mended';
 
 /**
  * A file that the member keeps in the store: which team the records belong to, and whether to ask the user about them.
@@ -18,7 +18,7 @@ const MENDED_FILE = 'ringleaf-mended';
 export const NOTE_FILE = 'ringleaf.json';
 
 /** Copies the member's note to the replacement store. An unreadable note is copied as an empty file. */
-export function carryNote(from: string, to: string): void {
+export function copyNote(from: string, to: string): void {
   if (existsSync(join(from, NOTE_FILE)))
     writeFileSync(join(to, NOTE_FILE), readNote(from), { mode: 0o600, flush: true });
 }
@@ -32,37 +32,37 @@ function readNote(dir: string): Buffer {
 }
 
 /** Renames the directory to the next free archive name, and returns that path. */
-export function setAside(dir: string): string {
-  const aside = asides(dir).free;
+export function archiveStore(dir: string): string {
+  const aside = archiveNames(dir).free;
   renameSync(dir, aside);
   return aside;
 }
 
 /** The archived stores that have not been reported to the user yet. */
-export function untold(dir: string): readonly string[] {
-  return asides(dir).taken.filter((aside) => !existsSync(join(aside, TOLD_FILE)));
+export function unreportedArchives(dir: string): readonly string[] {
+  return archiveNames(dir).taken.filter((aside) => !existsSync(join(aside, REPORTED_FILE)));
 }
 
-export function noteMended(damaged: string, records: number): void {
-  writeFileSync(join(damaged, MENDED_FILE), String(records), { mode: 0o600 });
+export function saveSalvageCount(damaged: string, records: number): void {
+  writeFileSync(join(damaged, SALVAGED_FILE), String(records), { mode: 0o600 });
 }
 
 /** Removes a salvage count left behind by an interrupted repair. */
-export function forgetMended(damaged: string): void {
-  rmSync(join(damaged, MENDED_FILE), { force: true });
+export function clearSalvageCount(damaged: string): void {
+  rmSync(join(damaged, SALVAGED_FILE), { force: true });
 }
 
 /** The number of records salvaged from an archived store, or `undefined` if it was not repaired. */
-export function mendedRecords(aside: string): number | undefined {
-  const file = join(aside, MENDED_FILE);
+export function salvageCount(aside: string): number | undefined {
+  const file = join(aside, SALVAGED_FILE);
   return existsSync(file) ? Number(readFileSync(file, 'utf8')) : undefined;
 }
 
 /** Marks the archives as reported. Called on close, after their warnings were shown for a whole run. */
-export function noteTold(asideDirs: readonly string[]): void {
+export function markReported(asideDirs: readonly string[]): void {
   for (const aside of asideDirs) {
     try {
-      writeFileSync(join(aside, TOLD_FILE), '', { mode: 0o600 });
+      writeFileSync(join(aside, REPORTED_FILE), '', { mode: 0o600 });
     } catch {
       // The warning is then shown once more.
     }
@@ -70,7 +70,7 @@ export function noteTold(asideDirs: readonly string[]): void {
 }
 
 /** Lists the existing archive names, numbered from 1, and the next free one. */
-function asides(dir: string): { readonly taken: readonly string[]; readonly free: string } {
+function archiveNames(dir: string): { readonly taken: readonly string[]; readonly free: string } {
   const taken: string[] = [];
   for (;;) {
     const name = `${dir}.damaged-${taken.length + 1}`;

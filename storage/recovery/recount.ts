@@ -23,36 +23,36 @@ export const SLICE_ROWS = 1_024;
 const CHUNK_ROWS = 256;
 
 /** The position of a recount. All earlier families, and the rows of this family before `from`, have been counted. */
-export interface Uncounted {
+export interface RecountPosition {
   readonly family: number;
   readonly from: Buffer;
 }
 
-export const ALL_UNCOUNTED: Uncounted = { family: 0, from: familyRange(FAMILIES[0]).gte };
-export const KEYS_UNCOUNTED: Uncounted = { family: 1, from: familyRange(FAMILIES[1]).gte };
-export const CONFLICTS_UNCOUNTED: Uncounted = { family: 2, from: familyRange(FAMILIES[2]).gte };
+export const RECOUNT_ALL: RecountPosition = { family: 0, from: familyRange(FAMILIES[0]).gte };
+export const RECOUNT_FROM_KEYS: RecountPosition = { family: 1, from: familyRange(FAMILIES[1]).gte };
+export const RECOUNT_CONFLICTS: RecountPosition = { family: 2, from: familyRange(FAMILIES[2]).gte };
 
 /**
  * Whether a change to this row must update the counters.
  * @param uncounted `undefined` if no recount is running.
  */
-export function isCounted(uncounted: Uncounted | undefined, key: Buffer): boolean {
+export function isCounted(uncounted: RecountPosition | undefined, key: Buffer): boolean {
   if (uncounted === undefined) return true;
   const family = FAMILIES.findIndex((letter) => letter.charCodeAt(0) === key[0]);
   return family < uncounted.family || (family === uncounted.family && key.compare(uncounted.from) < 0);
 }
 
 /** Whether the hint counts are complete. */
-export function knowsHints(uncounted: Uncounted | undefined): boolean {
+export function knowsHints(uncounted: RecountPosition | undefined): boolean {
   return uncounted === undefined || uncounted.family > 0;
 }
 
 /** Adds up to `SLICE_ROWS` rows to the counters. Returns the next position, or `undefined` when finished. */
 export async function countSlice(
   database: Database,
-  uncounted: Uncounted,
+  uncounted: RecountPosition,
   counters: CountersDraft,
-): Promise<Uncounted | undefined> {
+): Promise<RecountPosition | undefined> {
   let left = SLICE_ROWS;
   for (const [family, letter] of FAMILIES.entries()) {
     if (family < uncounted.family) continue;

@@ -23,7 +23,7 @@ import { defaultFlush } from '../level/flush-drive.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
 import { type Level, type LevelFactory, WRITE_BUFFER_BYTES } from '../level/level.ts';
 import { decodeSummary } from '../rows/records.ts';
-import { carryNote, forgetMended, noteMended, setAside } from './archive.ts';
+import { copyNote, clearSalvageCount, saveSalvageCount, archiveStore } from './archive.ts';
 import { lockedOr } from '../base/store-lock.ts';
 import { type ReadAt, readAt } from '../tables/read-table.ts';
 import { copySound, linkOrCopy } from '../tables/sound-table.ts';
@@ -35,10 +35,10 @@ const MIB = 1024 * 1024;
  * Completes or cleans up an interrupted repair. Normally this costs one `stat`.
  * @throws StoreLockedError
  */
-export async function finishMending(dir: string, create: LevelFactory): Promise<void> {
+export async function finishRepair(dir: string, create: LevelFactory): Promise<void> {
   const { work, ready } = foldersOf(dir);
   if (!existsSync(work)) return;
-  await alone(dir, create, () => {
+  await withRepairLock(dir, create, () => {
     if (!existsSync(dir) && existsSync(ready)) renameSync(ready, dir);
     return Promise.resolve();
   });
@@ -50,26 +50,26 @@ export async function finishMending(dir: string, create: LevelFactory): Promise<
  * @returns The path of the archived store, or `undefined` if it held no records and was left unchanged.
  * @throws On an environment error such as no space or no permission. The store is then unchanged.
  */
-export async function mend(
+export async function repairStore(
   dir: string,
   create: LevelFactory,
   beforeSwap: (hasGaps: boolean) => void,
   read: ReadAt = readAt,
 ): Promise<string | undefined> {
-  return alone(dir, create, async ({ files, fresh, ready }) => {
-    forgetMended(dir);
+  return withRepairLock(dir, create, async ({ files, fresh, ready }) => {
+    clearSalvageCount(dir);
     const hasGaps = await gather(dir, files, read);
     const { kept, records } = readdirSync(files).length === 0 ? NO_ROWS : await copyRepaired(create, files, fresh);
     if (kept === 0) {
       if (hasGaps) beforeSwap(hasGaps);
       return undefined;
     }
-    carryNote(dir, fresh);
+    copyNote(dir, fresh);
     renameSync(fresh, ready);
     beforeSwap(hasGaps);
     // Write the count before the rename, so that the next start can report it even if this process dies.
-    noteMended(dir, records);
-    const aside = setAside(dir);
+    saveSalvageCount(dir, records);
+    const aside = archiveStore(dir);
     renameSync(ready, dir);
     return aside;
   });
@@ -95,7 +95,7 @@ function foldersOf(dir: string): Folders {
 }
 
 /** Runs `work` exclusively. The damaged store cannot be locked, so an empty database next to it serves as the lock. */
-async function alone<Result>(
+async function withRepairLock<Result>(
   dir: string,
   create: LevelFactory,
   work: (folders: Folders) => Promise<Result>,

@@ -36,16 +36,16 @@ export async function scan(
   from: LeafPlace,
   recordsMax: number,
 ): Promise<ScanPage> {
-  const { outdated, ...page } = await look(database, leavesOf, from, recordsMax);
+  const { outdated, ...page } = await scanPage(database, leavesOf, from, recordsMax);
   if (outdated.length === 0) return page;
   // If a deeper table still has the newer entry, compacting the row makes it visible again.
   for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)]))
     await database.compactRange(key, key);
-  const { outdated: _, ...again } = await look(database, leavesOf, from, recordsMax);
+  const { outdated: _, ...again } = await scanPage(database, leavesOf, from, recordsMax);
   return again;
 }
 
-async function look(
+async function scanPage(
   database: Database,
   leavesOf: LeavesOf,
   from: LeafPlace,
@@ -131,7 +131,7 @@ async function nextPlace(database: Database, { partition }: LeafPlace): Promise<
   const found = await Promise.all(
     (['o', 'l'] as const).map((family) =>
       database.nextKey({
-        gte: keyspace.prefixRange(keyspace.numbered(family, partition)).lt,
+        gte: keyspace.prefixRange(keyspace.partitionPrefix(family, partition)).lt,
         lt: keyspace.familyRange(family).lt,
       }),
     ),

@@ -10,7 +10,7 @@
  * emptied block is compacted away, and reads need no extra check.
  */
 import type { Database, Operation } from '../level/database.ts';
-import { refusedRow } from '../base/envelope.ts';
+import { invalidatedRow } from '../base/envelope.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { MerkleLeaves } from '../rows/merkle-leaves.ts';
 import { decodeSummary, hashOf } from '../rows/records.ts';
@@ -23,7 +23,7 @@ const CHUNK_ROWS = 64;
  * No other write may run meanwhile.
  * @param lost The key ranges of the removed blocks.
  */
-export async function refuseOlderStates(database: Database, lost: readonly RowSpan[]): Promise<void> {
+export async function invalidateStaleRows(database: Database, lost: readonly RowSpan[]): Promise<void> {
   const refused = new Map<string, Operation>();
   const records = keyspace.familyRange('o');
   for (const { from, to } of lost) {
@@ -33,7 +33,7 @@ export async function refuseOlderStates(database: Database, lost: readonly RowSp
       // Check again, because a compaction may have made the index row readable in the meantime.
       if (isSameWrite(database.find(row), payload) || (isWithin(lost, row) && (await isCounted(database, ref))))
         continue;
-      refused.set(key.toString('latin1'), { key, value: refusedRow(key, payload) });
+      refused.set(key.toString('latin1'), { key, value: invalidatedRow(key, payload) });
     }
   }
   if (refused.size > 0) await database.write([...refused.values()]);

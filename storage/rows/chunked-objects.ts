@@ -14,14 +14,14 @@ import { ByteReader, MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { cutObject, joinObject } from '../../p2p/causality/object-pieces.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
-import { partKey } from '../base/keyspace.ts';
-import { schemaOfParts } from './schema.ts';
+import { chunkKey } from '../base/keyspace.ts';
+import { chunkSchemaUpgrade } from './schema.ts';
 import { applyChange, type ChangedTo, nextChange } from './sibling-changes.ts';
 
 /** Smaller objects are stored whole, because chunks would cost more than they save. */
-export const PARTED_BYTES_MIN = 16 * 1024;
+export const CHUNKED_BYTES_MIN = 16 * 1024;
 /** Each chunk is at least twice the size of the next, so no object can have more chunks. */
-const PARTS_MAX = 48;
+const CHUNKS_MAX = 48;
 const CRC_BYTES = 4;
 
 export interface FoundRow {
@@ -37,7 +37,7 @@ interface Manifest {
   readonly head: Uint8Array;
 }
 
-export interface PartedObject {
+export interface ChunkedObject {
   readonly manifest: Uint8Array;
   readonly operations: readonly Operation[];
 }
@@ -46,15 +46,15 @@ export interface PartedObject {
  * @param manifest The row's current manifest if it is chunked, or `damaged` if that is unknown.
  * @returns `undefined` if the object should be stored whole.
  */
-export function partObject(
+export function chunkObject(
   key: Buffer,
   manifest: Uint8Array | 'damaged' | undefined,
   object: Uint8Array,
   find: FindRow,
-): PartedObject | undefined {
-  const pieces = object.length < PARTED_BYTES_MIN ? undefined : cutObject(object);
+): ChunkedObject | undefined {
+  const pieces = object.length < CHUNKED_BYTES_MIN ? undefined : cutObject(object);
   if (pieces === undefined || pieces.siblings.length < 2) return undefined;
-  const before = manifest === undefined || manifest === 'damaged' ? undefined : readParts(key, manifest, find);
+  const before = manifest === undefined || manifest === 'damaged' ? undefined : readChunks(key, manifest, find);
   const { kept, change } = nextChange(
     before === undefined || before === 'damaged' ? [] : before.states,
     pieces.siblings,
@@ -63,15 +63,19 @@ export function partObject(
   const parts = kept + 1;
   return {
     manifest: encodeManifest({ parts, length: object.length, crc: crc32(object), head: pieces.head }),
-    operations: [...schemaOfParts(find), putOperation(partKey(key, parts), change), ...dropParts(key, manifest, parts)],
+    operations: [
+      ...chunkSchemaUpgrade(find),
+      putOperation(chunkKey(key, parts), change),
+      ...dropChunks(key, manifest, parts),
+    ],
   };
 }
 
 /** Deletes all chunks after the first `kept`. */
-export function dropParts(key: Buffer, manifest: Uint8Array | 'damaged' | undefined, kept = 0): readonly Operation[] {
-  const parts = manifest === undefined ? 0 : manifest === 'damaged' ? PARTS_MAX : decodeManifest(manifest).parts;
+export function dropChunks(key: Buffer, manifest: Uint8Array | 'damaged' | undefined, kept = 0): readonly Operation[] {
+  const parts = manifest === undefined ? 0 : manifest === 'damaged' ? CHUNKS_MAX : decodeManifest(manifest).parts;
   return Array.from({ length: Math.max(0, parts - kept) }, (_, index) =>
-    deleteOperation(partKey(key, kept + index + 1)),
+    deleteOperation(chunkKey(key, kept + index + 1)),
   );
 }
 
@@ -89,7 +93,7 @@ export function findWhole(
     if (row === undefined || row === 'damaged') return row;
     const manifest = manifestOf(row);
     if (manifest === undefined) return { row, joined: undefined };
-    const read = readParts(key, manifest, (part) => database.find(part));
+    const read = readChunks(key, manifest, (part) => database.find(part));
     if (read === 'damaged') return read;
     if (read !== undefined) return { row, joined: read.object };
     const again = database.find(key);
@@ -100,16 +104,16 @@ export function findWhole(
 }
 
 /** Returns `undefined` if the chunks cannot be reassembled. */
-export function joinParts(key: Buffer, manifest: Uint8Array, find: FindRow): Uint8Array | undefined {
-  const read = readParts(key, manifest, find);
+export function joinChunks(key: Buffer, manifest: Uint8Array, find: FindRow): Uint8Array | undefined {
+  const read = readChunks(key, manifest, find);
   return read === 'damaged' ? undefined : read?.object;
 }
 
 export const lengthOf = (manifest: Uint8Array): number => decodeManifest(manifest).length;
-export const partsOf = (manifest: Uint8Array): number => decodeManifest(manifest).parts;
+export const chunkCount = (manifest: Uint8Array): number => decodeManifest(manifest).parts;
 
 /** Returns `damaged` if a chunk is damaged, and `undefined` if chunks are missing or come from another write. */
-function readParts(
+function readChunks(
   key: Buffer,
   manifest: Uint8Array,
   find: FindRow,
@@ -117,7 +121,7 @@ function readParts(
   const { parts, length, crc, head } = decodeManifest(manifest);
   const states: ChangedTo[] = [];
   for (let number = 1; number <= parts; number += 1) {
-    const part = find(partKey(key, number));
+    const part = find(chunkKey(key, number));
     if (part === undefined || part === 'damaged') return part;
     const siblings = changed(states.at(-1)?.siblings ?? [], part);
     if (siblings === undefined) return undefined;
@@ -144,6 +148,6 @@ function encodeManifest({ parts, length, crc, head }: Manifest): Uint8Array {
 
 function decodeManifest(bytes: Uint8Array): Manifest {
   const reader = new ByteReader(bytes);
-  const [parts, length, sum] = [reader.varint(PARTS_MAX), reader.varint(), reader.raw(CRC_BYTES)];
+  const [parts, length, sum] = [reader.varint(CHUNKS_MAX), reader.varint(), reader.raw(CRC_BYTES)];
   return { parts, length, crc: Buffer.from(sum).readUInt32BE(), head: reader.raw(reader.left) };
 }

@@ -2,13 +2,13 @@
 import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { hintKey } from '../base/keyspace.ts';
-import { dropParts, findWhole, joinParts, lengthOf, PARTED_BYTES_MIN, partObject } from './chunked-objects.ts';
+import { dropChunks, findWhole, joinChunks, lengthOf, CHUNKED_BYTES_MIN, chunkObject } from './chunked-objects.ts';
 import { hintManifestOf, hintObject, hintPrefix } from './records.ts';
 
 type HintMutation = Extract<Mutation, { readonly kind: 'hint' }>;
 
-export function mayHintHaveParts({ object }: HintMutation): boolean {
-  return object.length >= PARTED_BYTES_MIN;
+export function mayHintBeChunked({ object }: HintMutation): boolean {
+  return object.length >= CHUNKED_BYTES_MIN;
 }
 
 export function wholeHint({ target, ref, object }: HintMutation): Operation {
@@ -47,8 +47,8 @@ export function hintRows(
 ): readonly Operation[] {
   const key = hintKey(from.target, from.ref.id);
   const manifest = manifestIn(kept);
-  const parted = whole === undefined ? partObject(key, manifest, from.object, find) : undefined;
-  if (parted === undefined) return [whole ?? wholeHint(from), ...dropParts(key, manifest)];
+  const parted = whole === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
+  if (parted === undefined) return [whole ?? wholeHint(from), ...dropChunks(key, manifest)];
   return [putOperation(key, hintPrefix(from.ref, true), parted.manifest), ...parted.operations];
 }
 
@@ -58,9 +58,9 @@ export function hintRows(
  */
 export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, find: FindRow): readonly Operation[] {
   const manifest = manifestIn(kept);
-  const current = kept.row && (manifest instanceof Uint8Array ? joinParts(key, manifest, find) : hintObject(kept.row));
+  const current = kept.row && (manifest instanceof Uint8Array ? joinChunks(key, manifest, find) : hintObject(kept.row));
   if (current !== undefined && Buffer.compare(current, object) !== 0) return [];
-  return [deleteOperation(key), ...dropParts(key, manifest)];
+  return [deleteOperation(key), ...dropChunks(key, manifest)];
 }
 
 function manifestIn(kept: KeptHint | undefined): Uint8Array | 'damaged' | undefined {

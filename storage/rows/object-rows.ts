@@ -1,8 +1,8 @@
 /** Reads and writes the object of a key, whole or chunked. */
 import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
-import { isHintKey, type KeyRange, objectKey, parsePartKey } from '../base/keyspace.ts';
-import { dropParts, findWhole, PARTED_BYTES_MIN, partObject, partsOf } from './chunked-objects.ts';
+import { isHintKey, type KeyRange, objectKey, parseChunkKey } from '../base/keyspace.ts';
+import { dropChunks, findWhole, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
 import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix } from './records.ts';
 
 const CHUNK_ROWS = 64;
@@ -15,8 +15,8 @@ export interface FoundObject {
 }
 
 /** Only large objects with several siblings are chunked. */
-export function mayHaveParts({ object, summary }: ObjectMutation): boolean {
-  return summary.siblings > 1 && object.length >= PARTED_BYTES_MIN;
+export function mayBeChunked({ object, summary }: ObjectMutation): boolean {
+  return summary.siblings > 1 && object.length >= CHUNKED_BYTES_MIN;
 }
 
 export function wholeObject({ ref, object, summary }: ObjectMutation): Operation {
@@ -50,24 +50,24 @@ export function objectIn(database: Database, key: Buffer, payload: Buffer): Foun
 export function objectRows(from: ObjectMutation, whole: Operation | undefined, find: FindRow): readonly Operation[] {
   const key = objectKey(from.ref);
   const manifest = manifestNow(key, find);
-  const parted = whole === undefined ? partObject(key, manifest, from.object, find) : undefined;
-  if (parted === undefined) return [whole ?? wholeObject(from), ...dropParts(key, manifest)];
+  const parted = whole === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
+  if (parted === undefined) return [whole ?? wholeObject(from), ...dropChunks(key, manifest)];
   return [putOperation(key, objectPrefix(from.summary.hash, true), parted.manifest), ...parted.operations];
 }
 
 /** Deletes the object of a key that had siblings, including its chunks. */
 export function dropObject(key: Buffer, find: FindRow): readonly Operation[] {
-  return [deleteOperation(key), ...dropParts(key, manifestNow(key, find))];
+  return [deleteOperation(key), ...dropChunks(key, manifestNow(key, find))];
 }
 
 /** Returns deletions for orphaned chunks, whose main row is lost or damaged. */
-export async function lostParts(database: Database, range: KeyRange): Promise<readonly Operation[]> {
+export async function orphanedChunks(database: Database, range: KeyRange): Promise<readonly Operation[]> {
   const lost: Operation[] = [];
   await database.walk(range, CHUNK_ROWS, (key) => {
-    const { owner, part } = parsePartKey(key);
+    const { owner, part } = parseChunkKey(key);
     const row = database.get(owner);
     const manifest = row && (isHintKey(owner) ? hintManifestOf(row) : manifestOf(row));
-    if (manifest === undefined || part > partsOf(manifest)) lost.push(deleteOperation(key));
+    if (manifest === undefined || part > chunkCount(manifest)) lost.push(deleteOperation(key));
     return true;
   });
   return lost;

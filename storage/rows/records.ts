@@ -18,14 +18,14 @@ import { parseRowKey } from '../base/keyspace.ts';
 
 const TEXT_MAX_BYTES = 65_536;
 const HASH_MAX_BYTES = 127;
-const IS_PARTED = 0x80;
+const IS_CHUNKED = 0x80;
 const SLOTS_MAX = 65_535;
 const HINT_HEADER_BYTES = 19;
 
 export function objectPrefix(hash: Uint8Array, isParted = false): Buffer {
   if (hash.length > HASH_MAX_BYTES) throw new RangeError(`a hash of ${hash.length} bytes`);
   const prefix = Buffer.allocUnsafe(1 + hash.length);
-  prefix[0] = hash.length | (isParted ? IS_PARTED : 0);
+  prefix[0] = hash.length | (isParted ? IS_CHUNKED : 0);
   prefix.set(hash, 1);
   return prefix;
 }
@@ -41,17 +41,17 @@ export function hashOf(payload: Buffer): Uint8Array {
 
 /** Returns the chunk manifest, or `undefined` if the object is stored whole. */
 export function manifestOf(payload: Buffer): Uint8Array | undefined {
-  return ((payload[0] ?? 0) & IS_PARTED) === 0 ? undefined : objectOf(payload);
+  return ((payload[0] ?? 0) & IS_CHUNKED) === 0 ? undefined : objectOf(payload);
 }
 
 function hashLength(payload: Buffer): number {
-  return (payload[0] ?? 0) & ~IS_PARTED;
+  return (payload[0] ?? 0) & ~IS_CHUNKED;
 }
 
 export function hintPrefix(ref: KeyRef, isParted = false): Buffer {
   const prefix = Buffer.allocUnsafe(HINT_HEADER_BYTES);
   prefix.writeUInt16BE(ref.partition, 0);
-  prefix[2] = ref.leaf | (isParted ? IS_PARTED : 0);
+  prefix[2] = ref.leaf | (isParted ? IS_CHUNKED : 0);
   prefix.set(ref.position, 3);
   return prefix;
 }
@@ -62,7 +62,7 @@ export function hintObject(payload: Buffer): Uint8Array {
 }
 
 export function hintManifestOf(payload: Buffer): Uint8Array | undefined {
-  return ((payload[2] ?? 0) & IS_PARTED) === 0 ? undefined : hintObject(payload);
+  return ((payload[2] ?? 0) & IS_CHUNKED) === 0 ? undefined : hintObject(payload);
 }
 
 /** Returns the object size, given the size of its hint row. */
@@ -75,7 +75,7 @@ export function hintRef(id: string, payload: Buffer): KeyRef | undefined {
   const name = parseRowKey(Buffer.from(`h${id}`));
   if (name === undefined || payload.length < HINT_HEADER_BYTES) return undefined;
   const position = new Uint8Array(payload.subarray(3, HINT_HEADER_BYTES));
-  return { ...name, position, partition: payload.readUInt16BE(0), leaf: (payload[2] ?? 0) & ~IS_PARTED, id };
+  return { ...name, position, partition: payload.readUInt16BE(0), leaf: (payload[2] ?? 0) & ~IS_CHUNKED, id };
 }
 
 export function encodeNotedAt(wallMs: number): Uint8Array {

@@ -7,7 +7,7 @@ import { StoreSchemaError } from '../base/errors.ts';
 import { familyRange, systemKey } from '../base/keyspace.ts';
 
 const FIRST = 1;
-const WITH_PARTS = 2;
+const WITH_CHUNKS = 2;
 const SCHEMA_KEY = systemKey('schema');
 
 /** @throws StoreSchemaError if a newer release wrote the store. The store is left unchanged. */
@@ -16,17 +16,17 @@ export async function checkSchema(database: Database): Promise<void> {
   if (version === undefined) {
     // The store is new, or its version row was lost.
     const hasParts = (await database.nextKey(familyRange('p'))) !== undefined;
-    await database.write([schemaOperation(hasParts ? WITH_PARTS : FIRST)]);
-  } else if (version > WITH_PARTS) {
+    await database.write([schemaOperation(hasParts ? WITH_CHUNKS : FIRST)]);
+  } else if (version > WITH_CHUNKS) {
     throw new StoreSchemaError(
-      `the store has version ${version}, this program reads up to ${WITH_PARTS}: update the program`,
+      `the store has version ${version}, this program reads up to ${WITH_CHUNKS}: update the program`,
     );
   }
 }
 
 /** Returns the version upgrade that must accompany a write of chunks, if it is still needed. */
-export function schemaOfParts(find: FindRow): readonly Operation[] {
-  return savedVersion(find) === WITH_PARTS ? [] : [schemaOperation(WITH_PARTS)];
+export function chunkSchemaUpgrade(find: FindRow): readonly Operation[] {
+  return savedVersion(find) === WITH_CHUNKS ? [] : [schemaOperation(WITH_CHUNKS)];
 }
 
 function savedVersion(find: FindRow): number | undefined {

@@ -22,7 +22,7 @@ import {
 import { basename, join } from 'node:path';
 import { setImmediate as turn, setTimeout as rest } from 'node:timers/promises';
 import { StoreUnavailableError, describeError } from '../base/errors.ts';
-import { refuseInUse } from '../base/store-lock.ts';
+import { assertUnlocked } from '../base/store-lock.ts';
 import { type Finding, type Patch, inspectTable } from './inspect-table.ts';
 import type { LiveTable } from './manifest.ts';
 import { type ReadAt, readAt, readTable } from './read-table.ts';
@@ -45,7 +45,7 @@ const REST_MS = 10;
 /** Hooks that differ between checking an open and a closed database. */
 export interface Access {
   /** Yields to other work, without keeping the process alive. */
-  readonly breathe: () => Promise<unknown>;
+  readonly pause: () => Promise<unknown>;
   /** Called before a file is changed. Throws if the store belongs to another process or is closing. */
   readonly claim: (dir: string) => Promise<void>;
 }
@@ -55,11 +55,11 @@ export function whileOpen(isOver: () => boolean = () => false): Access {
     if (isOver()) throw new StoreUnavailableError('the store is being closed');
   };
   return {
-    breathe: () => rest(REST_MS, undefined, { ref: false }).then(goOn),
+    pause: () => rest(REST_MS, undefined, { ref: false }).then(goOn),
     claim: () => Promise.resolve().then(goOn),
   };
 }
-export const WHILE_CLOSED: Access = { breathe: () => turn(), claim: refuseInUse };
+export const WHILE_CLOSED: Access = { pause: () => turn(), claim: assertUnlocked };
 
 /**
  * Repairs or fences each damaged block by writing a single byte, so LevelDB may read the files concurrently.
@@ -78,7 +78,7 @@ export async function fenceTables(
     const { path, file, hasGaps, findings } = await inspect(dir, table, access, read);
     if (isLoss(findings)) lost.push(table);
     lostRows.push(...findings.filter(isGone).map(({ rows }) => rows ?? { from: table.firstKey, to: table.lastKey }));
-    const fresh = findings.filter(({ mended, isFenced }) => mended !== undefined || !isFenced);
+    const fresh = findings.filter(({ correction, isFenced }) => correction !== undefined || !isFenced);
     if (fresh.length === 0 && !hasGaps) continue;
     await access.claim(dir);
     const copy = keepCopy(dir, path, { bytes: file.length, hasGaps });
@@ -86,9 +86,9 @@ export async function fenceTables(
       if (hasGaps) replaceTable(path, file);
       writePatches(
         path,
-        fresh.map(({ mended, fence }) => mended ?? fence),
+        fresh.map(({ correction, fence }) => correction ?? fence),
       );
-      warnings.push(inWords(basename(path), fresh, copy));
+      warnings.push(warningFor(basename(path), fresh, copy));
     } catch (error) {
       // The disk refuses the patch. The undamaged blocks remain readable.
       warnings.push(
@@ -111,18 +111,18 @@ export async function hollowTables(dir: string, tables: readonly LiveTable[], re
     // Also restores the file's length, because LevelDB looks for the footer at the size in the manifest.
     writePatches(
       path,
-      findings.map(({ mended, hollow, fence }) => mended ?? hollow ?? fence),
+      findings.map(({ correction, hollow, fence }) => correction ?? hollow ?? fence),
       table.size,
     );
   }
 }
 
-async function inspect(dir: string, { number, size }: LiveTable, { breathe }: Access, read: ReadAt) {
+async function inspect(dir: string, { number, size }: LiveTable, { pause }: Access, read: ReadAt) {
   const path = pathOf(dir, number);
   const file = await readTable(path, read);
   const findings: Finding[] = [];
   for (const finding of file === undefined ? [] : inspectTable(file.bytes, size)) {
-    if (finding === undefined) await breathe();
+    if (finding === undefined) await pause();
     else findings.push(finding);
   }
   return { path, file: file?.bytes ?? Buffer.alloc(0), hasGaps: file?.hasGaps ?? false, findings };
@@ -141,12 +141,12 @@ export async function unreadable(
 
 const pathOf = (dir: string, number: number): string => join(dir, `${String(number).padStart(6, '0')}.ldb`);
 
-const isGone = ({ part, mended }: Finding): boolean => mended === undefined && part !== 'filter';
+const isGone = ({ part, correction }: Finding): boolean => correction === undefined && part !== 'filter';
 const isLoss = (findings: readonly Finding[]): boolean => findings.some(isGone);
 
-function inWords(name: string, findings: readonly Finding[], copy: string | undefined): string {
+function warningFor(name: string, findings: readonly Finding[], copy: string | undefined): string {
   const kept = copy === undefined ? '' : ` (as it was: ${copy})`;
-  const gone = findings.filter(({ mended }) => mended === undefined);
+  const gone = findings.filter(({ correction }) => correction === undefined);
   if (gone.length === 0) return `put a wrong byte right in a file of the store: ${name}${kept}`;
   if (!isLoss(gone)) return `does without the damaged filter of a file of the store: ${name}${kept}`;
   const blocks = gone.filter(({ part }) => part === 'data').length;

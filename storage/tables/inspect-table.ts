@@ -32,7 +32,7 @@ export interface Patch {
 export interface Finding {
   readonly part: 'data' | 'filter' | 'table';
   /** Restores the single wrong byte, if it could be located. */
-  readonly mended: Patch | undefined;
+  readonly correction: Patch | undefined;
   /** Makes LevelDB report the block as corrupt, or ignore it if it is a filter. */
   readonly fence: Patch;
   /** True if an earlier check has already fenced the block. */
@@ -46,7 +46,7 @@ export interface Finding {
 const UNKNOWN_TYPE = 0xff;
 const DELETION = 0;
 const VALUE = 1;
-const BREATH_BYTES = 1024 * 1024;
+const PAUSE_BYTES = 1024 * 1024;
 
 /**
  * Yields the findings, and `undefined` at intervals so that the caller can yield to other work.
@@ -57,31 +57,31 @@ export function* inspectTable(file: Buffer, size: number): Generator<Finding | u
   file.copy(table);
   const footer = yield* findFooter(table);
   if (footer === undefined) return;
-  const index = yield* inspectBlock(table, footer.index, { part: 'table', isSense: isIndex, hollow: hollowTail(size) });
+  const index = yield* inspectBlock(table, footer.index, { part: 'table', isValid: isIndex, hollow: hollowTail(size) });
   if (index === undefined) return;
   yield* inspectFilter(table, footer.metaindex);
   let breath = 0;
   for (const block of format.readIndex(index) ?? []) {
-    yield* inspectBlock(table, block, { part: 'data', isSense: hasGoodRows, hollow: undefined, rows: block });
+    yield* inspectBlock(table, block, { part: 'data', isValid: hasGoodRows, hollow: undefined, rows: block });
     breath += block.size;
-    if (breath < BREATH_BYTES) continue;
+    if (breath < PAUSE_BYTES) continue;
     breath = 0;
     yield undefined;
   }
 }
 
 function* inspectFilter(table: Buffer, metaindex: Handle): Generator<Finding> {
-  const names = yield* inspectBlock(table, metaindex, { part: 'filter', isSense: isNames, hollow: undefined });
+  const names = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isNames, hollow: undefined });
   for (const { value } of (names && format.readEntries(names)) ?? []) {
     const handle = format.readHandle(value, 0)?.handle;
     if (handle === undefined || format.endOf(handle) !== metaindex.offset) continue;
-    yield* inspectBlock(table, handle, { part: 'filter', isSense: () => true, hollow: undefined });
+    yield* inspectBlock(table, handle, { part: 'filter', isValid: () => true, hollow: undefined });
   }
 }
 
 interface Expected {
   readonly part: Finding['part'];
-  readonly isSense: (content: Buffer) => boolean;
+  readonly isValid: (content: Buffer) => boolean;
   readonly hollow: Patch | undefined;
   readonly rows?: RowSpan;
 }
@@ -90,14 +90,14 @@ interface Expected {
 function* inspectBlock(
   table: Buffer,
   handle: Handle,
-  { part, isSense, hollow, rows }: Expected,
+  { part, isValid, hollow, rows }: Expected,
 ): Generator<Finding, Buffer | undefined> {
   const block = format.blockAt(table, handle);
   if (format.isWhole(block)) return format.contentOf(block);
-  const mended = mendBlock(block, handle, isSense);
+  const mended = correctBlock(block, handle, isValid);
   const isFenced = block[handle.size] === UNKNOWN_TYPE;
   const inItsPlace = part === 'data' ? hollowBlock(handle) : hollow;
-  yield { part, mended, fence: typeFence(handle), isFenced, hollow: inItsPlace, ...(rows && { rows }) };
+  yield { part, correction: mended, fence: typeFence(handle), isFenced, hollow: inItsPlace, ...(rows && { rows }) };
   if (mended === undefined) return undefined;
   table.set(mended.bytes, mended.offset);
   return format.contentOf(block);
@@ -113,7 +113,7 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
   const fence: Patch = { offset: table.length - 1, bytes: Uint8Array.of(UNKNOWN_TYPE) };
   const finding: Finding = {
     part: 'table',
-    mended: undefined,
+    correction: undefined,
     fence,
     isFenced: bytes.at(-1) === UNKNOWN_TYPE,
     hollow: hollowTail(table.length),
@@ -126,7 +126,7 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
       bytes[at] = value;
       const footer = format.readFooter(bytes, table.length);
       if (footer === undefined || !isRight(table, footer)) continue;
-      yield { ...finding, mended: { offset: offset + at, bytes: Uint8Array.of(value) } };
+      yield { ...finding, correction: { offset: offset + at, bytes: Uint8Array.of(value) } };
       return footer;
     }
     bytes[at] = was;
@@ -144,7 +144,7 @@ function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
 }
 
 /** Returns the single-byte correction that matches the checksum, if it is unique and the block then parses. */
-function mendBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer) => boolean): Patch | undefined {
+function correctBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer) => boolean): Patch | undefined {
   const checked = block.length - 4;
   const actual = crc32c(block, 0, checked);
   const makesSense = (candidate: Buffer) => {

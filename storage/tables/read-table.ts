@@ -32,11 +32,11 @@ export async function readTable(path: string, read: ReadAt): Promise<Read | unde
     let hasGaps = false;
     for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
       const chunk = bytes.subarray(offset, offset + CHUNK_BYTES);
-      if (await isGiven(file, chunk, offset, read)) continue;
+      if (await tryRead(file, chunk, offset, read)) continue;
       hasGaps = true;
       for (let at = 0; at < chunk.length; at += SECTOR_BYTES) {
         const sector = chunk.subarray(at, at + SECTOR_BYTES);
-        if (!(await isGiven(file, sector, offset + at, read))) sector.fill(0);
+        if (!(await tryRead(file, sector, offset + at, read))) sector.fill(0);
       }
     }
     return { bytes, hasGaps };
@@ -47,7 +47,7 @@ export async function readTable(path: string, read: ReadAt): Promise<Read | unde
   }
 }
 
-async function isGiven(file: FileHandle, into: Buffer, offset: number, read: ReadAt): Promise<boolean> {
+async function tryRead(file: FileHandle, into: Buffer, offset: number, read: ReadAt): Promise<boolean> {
   try {
     for (let done = 0, got = 1; done < into.length && got > 0; done += got)
       got = await read(file, into.subarray(done), offset + done);

@@ -29,10 +29,10 @@ export async function copySound(from: string, to: string, read: ReadAt): Promise
       await turn();
       continue;
     }
-    const patch = finding.mended ?? finding.hollow ?? finding.fence;
+    const patch = finding.correction ?? finding.hollow ?? finding.fence;
     bytes.set(patch.bytes, patch.offset);
     isSound = false;
-    leavesOut ||= finding.mended === undefined && finding.rows !== undefined && mayHaveObjects(finding.rows);
+    leavesOut ||= finding.correction === undefined && finding.rows !== undefined && mayHaveObjects(finding.rows);
   }
   if (!hasRows(bytes)) return leavesOut;
   if (isSound) linkOrCopy(from, to);

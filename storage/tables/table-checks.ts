@@ -25,7 +25,7 @@ const UNCLEAN_ENDS_MAX = 2;
 /** Further warnings are dropped. */
 const WARNINGS_MAX = 20;
 
-interface Remembered {
+interface CheckState {
   /** The number of the first table to check on the next open. */
   readonly next: number;
   /** The number of consecutive opens without a clean close, including the current one. */
@@ -44,7 +44,7 @@ interface Remembered {
   readonly warnings: readonly string[];
 }
 
-const NOTHING: Remembered = {
+const NOTHING: CheckState = {
   next: 0,
   uncleanEnds: 0,
   hasLost: false,
@@ -65,7 +65,7 @@ export class TableChecks {
   readonly #file: string;
   readonly #openingBytes: number;
   readonly #readAt: ReadAt | undefined;
-  #remembered = NOTHING;
+  #state = NOTHING;
   #isAllChecked = false;
   /** The running check of the open database. Checks run one at a time. */
   #running: Promise<void> = Promise.resolve();
@@ -73,7 +73,7 @@ export class TableChecks {
   /** Tables fenced while the database was open, and not hollowed out yet. */
   #fenced: readonly LiveTable[] = [];
   /** True if the state file is up to date. */
-  #isNoted = false;
+  #isSaved = false;
 
   constructor(dir: string, openingBytes = AT_OPENING_BYTES, readAt?: ReadAt) {
     this.#dir = dir;
@@ -83,37 +83,37 @@ export class TableChecks {
   }
 
   get hasLost(): boolean {
-    return this.#remembered.hasLost;
+    return this.#state.hasLost;
   }
 
   get hasGaps(): boolean {
-    return this.#remembered.hasGaps;
+    return this.#state.hasGaps;
   }
 
   get lostRows(): readonly RowSpan[] {
-    return this.#remembered.lostRows;
+    return this.#state.lostRows;
   }
 
   get hasOneState(): boolean {
-    return this.#remembered.hasOneState;
+    return this.#state.hasOneState;
   }
 
   /** No process may have the store open. */
   async beforeOpening(): Promise<void> {
-    this.#remembered = recall(this.#file);
-    const { next, uncleanEnds, hasOneState, warnings } = this.#remembered;
+    this.#state = loadState(this.#file);
+    const { next, uncleanEnds, hasOneState, warnings } = this.#state;
     this.warnings.push(...warnings);
     const tables = liveTables(this.#dir) ?? [];
     const isSuspect = uncleanEnds >= UNCLEAN_ENDS_MAX;
-    const inTurn = isSuspect ? tables : takeTurns(tables, next, this.#openingBytes);
+    const inTurn = isSuspect ? tables : nextTables(tables, next, this.#openingBytes);
     const others = uncleanEnds === 0 ? [] : tables.filter((table) => !inTurn.includes(table));
     this.#isAllChecked = inTurn.length === tables.length;
-    this.#note({
+    this.#save({
       next: (inTurn.at(-1)?.number ?? -1) + 1,
       uncleanEnds: uncleanEnds + 1,
       hasOneState: hasOneState || tables.length === 0,
     });
-    await this.#takeOut(
+    await this.#hollowOut(
       await this.#fence([...inTurn, ...(await unreadable(this.#dir, others, this.#readAt))], WHILE_CLOSED),
     );
   }
@@ -121,7 +121,7 @@ export class TableChecks {
   /** Checks all tables while LevelDB is closed after a corruption error. */
   async beforeReopening(): Promise<void> {
     this.#fenced = [];
-    await this.#takeOut(await this.#fence(liveTables(this.#dir) ?? [], WHILE_CLOSED));
+    await this.#hollowOut(await this.#fence(liveTables(this.#dir) ?? [], WHILE_CLOSED));
   }
 
   /**
@@ -161,7 +161,7 @@ export class TableChecks {
   async hollowFenced(): Promise<void> {
     const fenced = this.#fenced;
     this.#fenced = [];
-    await this.#takeOut(fenced).catch(() => undefined);
+    await this.#hollowOut(fenced).catch(() => undefined);
   }
 
   /**
@@ -169,37 +169,37 @@ export class TableChecks {
    * @param isNoted Whether the scrub's restart has been saved durably.
    */
   scrubBegins(isNoted: boolean): void {
-    if (isNoted && this.hasLost) this.#note({ hasLost: false, hasGaps: false });
+    if (isNoted && this.hasLost) this.#save({ hasLost: false, hasGaps: false });
   }
 
   /**
    * Records that the store was rebuilt from files that may be incomplete.
    * @param hasGaps Some blocks were unreadable.
    */
-  mended(hasGaps: boolean): void {
-    this.#note({ hasLost: true, hasGaps, lostRows: [ALL_ROWS], next: 0 });
+  rebuilt(hasGaps: boolean): void {
+    this.#save({ hasLost: true, hasGaps, lostRows: [ALL_ROWS], next: 0 });
   }
 
   /** Records that the stale rows in the lost ranges have been invalidated. */
-  olderStatesRefused(): void {
-    if (this.lostRows.length > 0) this.#note({ lostRows: [] });
+  staleRowsInvalidated(): void {
+    if (this.lostRows.length > 0) this.#save({ lostRows: [] });
   }
 
   /** Records that all tables were compacted. */
   purged(): void {
-    if (!this.hasOneState) this.#note({ hasOneState: true });
+    if (!this.hasOneState) this.#save({ hasOneState: true });
   }
 
   /** Records a clean close. The warnings were shown during this run, so they are cleared. */
   closed(): void {
-    this.#note({ uncleanEnds: 0, warnings: [] });
+    this.#save({ uncleanEnds: 0, warnings: [] });
   }
 
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
     const { lost, lostRows, warnings } = await fenceTables(this.#dir, tables, access, this.#readAt);
     this.warnings.push(...warnings.slice(0, Math.max(WARNINGS_MAX - this.warnings.length, 0)));
     if (lost.length > 0 || warnings.length > 0)
-      this.#note({
+      this.#save({
         hasLost: this.hasLost || lost.length > 0,
         hasGaps: this.hasGaps || lostRows.some(mayHaveObjects),
         lostRows: [...this.lostRows, ...lostRows],
@@ -212,20 +212,20 @@ export class TableChecks {
    * Hollows out the tables, unless their loss could not be recorded; then they stay fenced.
    * @throws If the disk refuses the change.
    */
-  async #takeOut(tables: readonly LiveTable[]): Promise<void> {
-    if (!this.#isNoted || tables.length === 0) return;
+  async #hollowOut(tables: readonly LiveTable[]): Promise<void> {
+    if (!this.#isSaved || tables.length === 0) return;
     this.onLoss();
     await hollowTables(this.#dir, tables, this.#readAt);
   }
 
-  #note(news: Partial<Remembered>): void {
-    this.#remembered = { ...this.#remembered, ...news };
+  #save(news: Partial<CheckState>): void {
+    this.#state = { ...this.#state, ...news };
     try {
-      replaceFile(this.#file, textOf(this.#remembered), this.hasLost);
-      this.#isNoted = true;
+      replaceFile(this.#file, textOf(this.#state), this.hasLost);
+      this.#isSaved = true;
     } catch {
       // The disk is full. The next open starts at the same table as this one.
-      this.#isNoted = false;
+      this.#isSaved = false;
     }
   }
 }
@@ -255,7 +255,7 @@ function syncFolder(path: string): void {
 }
 
 /** Selects tables from number `next` onward, wrapping around, up to `bytesMax` in total but at least one. */
-function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number): readonly LiveTable[] {
+function nextTables(tables: readonly LiveTable[], next: number, bytesMax: number): readonly LiveTable[] {
   const first = Math.max(
     tables.findIndex(({ number }) => number >= next),
     0,
@@ -270,16 +270,16 @@ function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number)
 }
 
 /** The state as it is saved, with keys in hex. */
-type Written = Omit<Remembered, 'lostRows'> & {
+type Written = Omit<CheckState, 'lostRows'> & {
   readonly lostRows: readonly { readonly from: string; readonly to: string }[];
 };
 
-function textOf(remembered: Remembered): string {
+function textOf(remembered: CheckState): string {
   const lostRows = remembered.lostRows.map(({ from, to }) => ({ from: from.toString('hex'), to: to.toString('hex') }));
   return JSON.stringify({ ...remembered, lostRows } satisfies Written);
 }
 
-function recall(file: string): Remembered {
+function loadState(file: string): CheckState {
   try {
     const {
       next,

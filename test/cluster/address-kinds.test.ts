@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { before, describe, test, type TestContext } from 'node:test';
-import { decodeInvite } from '../../p2p/libp2p/invite.ts';
+import { decodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import { TIMEOUT } from '../patience.ts';
 import { provideNamespaces } from '../provide/index.ts';
 import { removeDir, soon, startMemberIn, temporaryDir, type SeatedMember } from './member-harness.ts';

@@ -12,17 +12,17 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
-import { decodeCharter } from '../../main/device/team-credentials.ts';
+import { decodeCredentials } from '../../main/device/team-credentials.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../p2p/causality/object-codec.ts';
-import { frameHeader } from '../../p2p/libp2p/frame-reader.ts';
-import { encodeHello, HELLO_VERSION } from '../../p2p/libp2p/hello.ts';
-import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
+import { frameHeader } from '../../p2p/libp2p/framing/frame-reader.ts';
+import { encodeHello, HELLO_VERSION } from '../../p2p/libp2p/connections/hello.ts';
+import { DeviceKey } from '../../p2p/libp2p/keys/device-key.ts';
 import { FRAME_BYTES } from '../../p2p/wire/limits.ts';
-import { LANE_PROTOCOLS } from '../../p2p/libp2p/links.ts';
+import { LANE_PROTOCOLS } from '../../p2p/libp2p/connections/links.ts';
 import { silentLogger } from '../../p2p/libp2p/log.ts';
-import { teamSecret } from '../../p2p/libp2p/team-proof.ts';
+import { teamSecret } from '../../p2p/libp2p/connections/team-proof.ts';
 import type { Lane } from '../../p2p/ports.ts';
 import { encodeRecords } from '../../p2p/membership/roster.ts';
 import { encodeMessage } from '../../p2p/wire/codec.ts';
@@ -60,7 +60,7 @@ class Hostile {
   /** Connects with the identity stored in `dataDir`. */
   static async enter(dataDir: string, address: string): Promise<Hostile> {
     const { identity } = await DeviceKey.open(dataDir, answering());
-    const { team, introduced } = decodeCharter(await readFile(join(dataDir, 'team.charter')));
+    const { team, introduced } = decodeCredentials(await readFile(join(dataDir, 'team.charter')));
     const node = await createLibp2p({
       privateKey: identity.privateKey,
       addresses: { listen: [] },

@@ -3,17 +3,17 @@
  * finds, and relays pairing requests to that neighbour under the requester's name.
  */
 import { randomBytes } from 'node:crypto';
-import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
+import { PairingDiscovery } from '../../p2p/libp2p/discovery/pairing-discovery.ts';
 import { startHost } from '../../p2p/libp2p/host.ts';
-import { newIdentity } from '../../p2p/libp2p/identity.ts';
-import { askToBeLetIn } from '../../p2p/libp2p/pairing.ts';
+import { newIdentity } from '../../p2p/libp2p/keys/identity.ts';
+import { requestPairing } from '../../p2p/libp2p/joining/pairing.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { until } from './member-harness.ts';
 
 const quiet = { debug: () => undefined, info: () => undefined, warn: () => undefined };
 
 const identity = await newIdentity();
-const search = new NeighbourSearch(quiet);
+const search = new PairingDiscovery(quiet);
 await until('a neighbour is found', async () => search.all.length > 0);
 const [neighbour] = search.all;
 search.stop();
@@ -36,11 +36,11 @@ const host = await startHost({
   join: { redeem: async () => undefined },
   bootNonce: 'impostor',
 });
-await host.openDoor(neighbour, {
+await host.acceptPairing(neighbour, {
   begin: () => undefined,
   end: () => undefined,
   decide: async (asker, signal) => {
-    const end = await askToBeLetIn({ identity, neighbour, asker, signal, log: quiet, onCompare: () => undefined });
+    const end = await requestPairing({ identity, neighbour, asker, signal, log: quiet, onCompare: () => undefined });
     return end.kind === 'invited' ? end.invite : undefined;
   },
 });

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, test } from 'node:test';
-import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
+import { DeviceKey } from '../../p2p/libp2p/keys/device-key.ts';
 import { answering, KEYCHAIN, protectionOf } from '../unit/p2p/libp2p/openers.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { LAUNCHER, removeDir, startMember, temporaryDir, until, type RunningMember } from './member-harness.ts';

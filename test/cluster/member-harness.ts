@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { keptPort } from '../../main/device/listen-ports.ts';
+import { stablePort } from '../../main/device/listen-ports.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
 /** `npm test` uses the built CLI, which starts at half the cost. A test file run on its own uses the sources. */
@@ -258,7 +258,7 @@ export async function otherPlace(): Promise<readonly string[]> {
 
 /** An unused port that no other test's outgoing connection will take. */
 export async function freePort(): Promise<number> {
-  return keptPort('127.0.0.1', undefined);
+  return stablePort('127.0.0.1', undefined);
 }
 
 interface Ready {

@@ -4,7 +4,7 @@ import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { SetAsideStores } from '../../main/backup/archive.ts';
+import { ArchivedStores } from '../../main/backup/archive.ts';
 import { openStore } from '../../storage/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { putBack, takeSnapshot } from './machine-snapshot.ts';
@@ -171,7 +171,7 @@ test('RP-13 writes made on two restored machines are offered for recovery', TIME
     const lines: string[] = [];
     for (const [name, [folder]] of Object.entries(folders)) {
       if (folder === undefined) continue;
-      const records = await new SetAsideStores(join(dir, name)).open(folder);
+      const records = await new ArchivedStores(join(dir, name)).open(folder);
       for await (const line of records.lines) lines.push((JSON.parse(line) as { readonly key: string }).key);
       await records.close();
     }

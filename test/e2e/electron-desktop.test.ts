@@ -8,7 +8,7 @@ import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Electron from 'electron';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { GATHER_MS } from '../../main/desktop/conflict-news.ts';
+import { GATHER_MS } from '../../main/desktop/conflict-notifications.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { type DesktopUnderTest, launchDesktop, untilShown } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from './fixture/app.ts';

@@ -6,7 +6,7 @@ import { before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { build } from '../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir, until } from '../cluster/member-harness.ts';
-import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
+import { DeviceKey } from '../../p2p/libp2p/keys/device-key.ts';
 import { answering, protectionOf } from '../unit/p2p/libp2p/openers.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { assertAccessible, goTo } from './browser.ts';

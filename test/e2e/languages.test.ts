@@ -151,7 +151,7 @@ function dialogCommands(): readonly { readonly id: string; readonly label: strin
   let opened = 0;
   const ignore = (): void => undefined;
   const app = {
-    actions: { now: [] },
+    actions: { available: [] },
     buckets: [FOLDER],
     router: { route: { screen: 'keys' }, go: ignore },
     overlays: new Proxy({}, { get: () => () => (opened += 1) }),

@@ -18,7 +18,7 @@ import {
 } from '../../p2p/membership/bucket-registry.ts';
 import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.ts';
 import { decodeTeam, encodeTeam, foundTeam } from '../../p2p/membership/team.ts';
-import { decodeInvite, encodeInvite } from '../../p2p/libp2p/invite.ts';
+import { decodeInvite, encodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import { fakeSigner } from '../sim/fake-signer.ts';

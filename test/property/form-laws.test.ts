@@ -25,7 +25,7 @@ import {
   type RecordField,
 } from '../../main/shared/fields/record.ts';
 import { fitsField, fromField } from '../../main/shared/fields/text-field.ts';
-import { mergesByItself } from '../../main/shared/merge/merge-model.ts';
+import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
 import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
 import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
 import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
@@ -350,7 +350,7 @@ test('FM-4 edits and additions of different items merge by themselves', () => {
         reading([sibling('ada:1', left, type), sibling('bo:1', right, type)], sibling('root:1', base, type)),
       );
       assert.equal(model.kind, 'json');
-      assert.ok(mergesByItself(model), JSON.stringify([base, left, right]));
+      assert.ok(isFullyAutomatic(model), JSON.stringify([base, left, right]));
       const outcome = outcomeOf(model, {});
       assert.ok(outcome.ready && outcome.plan.do === 'put');
       const merged = new Map(itemsOf(outcome.plan.value).map((item) => [item.key, item]));

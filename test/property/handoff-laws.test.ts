@@ -5,7 +5,14 @@ import fc from 'fast-check';
 import { MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { classOf } from '../../p2p/ring/scope.ts';
 import type { PendingTransfer, PlacementSnapshot } from '../../p2p/handoff/pending-transfers.ts';
-import { debtsOfNothing, grow, isPaid, owned, paid, sourcesOf } from '../../p2p/handoff/pending-transfers.ts';
+import {
+  transfersOfEmptyStore,
+  grow,
+  isTransferComplete,
+  owned,
+  withoutCompleted,
+  sourcesOf,
+} from '../../p2p/handoff/pending-transfers.ts';
 import { decodeLedger, encodeLedger } from '../../p2p/handoff/pending-transfers-codec.ts';
 import { Placement } from '../../p2p/ring/placement.ts';
 import { mutated } from './arbitraries.ts';
@@ -66,7 +73,7 @@ class Model {
 function payPartition(debts: readonly PendingTransfer[], partition: number): readonly PendingTransfer[] {
   return debts.reduce<readonly PendingTransfer[]>((left, debt) => {
     const same = left.find((one) => one === debt);
-    return same === undefined ? left : paid(left, same, new Set([partition]));
+    return same === undefined ? left : withoutCompleted(left, same, new Set([partition]));
   }, debts);
 }
 
@@ -78,7 +85,7 @@ const step = fc.oneof(
 test('TR-1 every missing partition is pending, and only owned ones are', () => {
   fc.assert(
     fc.property(stand, fc.array(step, { maxLength: 12 }), (first, steps) => {
-      let [at, debts] = [first, debtsOfNothing(first, SELF)];
+      let [at, debts] = [first, transfersOfEmptyStore(first, SELF)];
       const model = new Model();
       for (const { to, pay } of steps) {
         if (to !== undefined) {
@@ -107,7 +114,7 @@ test('TR-1 while bucket settings are fixed, no complete partition is pending', (
   fc.assert(
     fc.property(classes, fc.array(fc.oneof(fc.tuple(ring, ring), fc.nat(Q - 1)), { maxLength: 12 }), (fixed, steps) => {
       let at: PlacementSnapshot = { current: ringOf(NAMES), pending: ringOf(NAMES), classes: fixed };
-      let debts = debtsOfNothing(at, SELF);
+      let debts = transfersOfEmptyStore(at, SELF);
       const model = new Model();
       for (const one of steps) {
         if (typeof one === 'number') {
@@ -159,7 +166,7 @@ test('TR-6 a completed fetch overlaps every write quorum', () => {
       const sources = sourcesOf(debt, partition, SELF, () => true);
       const heard = { whole: new Set(whole.filter((member) => sources.includes(member))), partial: new Set<string>() };
       const acked = writers.filter((member) => primaries.includes(member));
-      if (!isPaid(debt, partition, sources, heard) || acked.length * 2 <= primaries.length) return;
+      if (!isTransferComplete(debt, partition, sources, heard) || acked.length * 2 <= primaries.length) return;
       const isOnlyOurs = acked.every((member) => member === SELF);
       assert.ok(isOnlyOurs || acked.some((member) => heard.whole.has(member)));
     }),
@@ -178,12 +185,12 @@ test('TR-6 incomplete sources count only when no other is left', () => {
   const all = (): boolean => true;
   const sources = sourcesOf(debt, 0, SELF, all);
   assert.equal(sources.length, 2);
-  assert.equal(isPaid(debt, 0, sources, { whole: none, partial: new Set(['ben']) }), false);
-  assert.equal(isPaid(debt, 0, sources, { whole: new Set(['ben']), partial: none }), false);
-  assert.equal(isPaid(debt, 0, sources, { whole: none, partial: new Set(['ben', 'cleo']) }), true);
-  assert.equal(isPaid(debt, 0, sources, { whole: new Set(['ben']), partial: new Set(['cleo']) }), true);
+  assert.equal(isTransferComplete(debt, 0, sources, { whole: none, partial: new Set(['ben']) }), false);
+  assert.equal(isTransferComplete(debt, 0, sources, { whole: new Set(['ben']), partial: none }), false);
+  assert.equal(isTransferComplete(debt, 0, sources, { whole: none, partial: new Set(['ben', 'cleo']) }), true);
+  assert.equal(isTransferComplete(debt, 0, sources, { whole: new Set(['ben']), partial: new Set(['cleo']) }), true);
   assert.equal(
-    isPaid(
+    isTransferComplete(
       debt,
       0,
       sourcesOf(debt, 0, SELF, () => false),
@@ -197,21 +204,21 @@ test('TR-6 incomplete sources count only when no other is left', () => {
 test('TR-6 when all members are joining, each fetches from all others', () => {
   const [ring, nobody] = [ringOf(['ada', 'ben', 'cleo']), ringOf([])];
   const stand: PlacementSnapshot = { current: nobody, pending: ring, classes: new Map() };
-  const [debt] = debtsOfNothing(stand, SELF);
+  const [debt] = transfersOfEmptyStore(stand, SELF);
   assert.ok(debt !== undefined && debt.partitions.size > 0);
   for (const partition of debt.partitions) {
     const sources = sourcesOf(debt, partition, SELF, () => true);
     assert.equal(sources.length, 2);
     const heard = (...partial: readonly string[]) => ({ whole: new Set<string>(), partial: new Set(partial) });
-    assert.equal(isPaid(debt, partition, sources, heard()), false);
-    assert.equal(isPaid(debt, partition, sources, heard(...sources.slice(1))), false);
-    assert.equal(isPaid(debt, partition, sources, heard(...sources)), true);
+    assert.equal(isTransferComplete(debt, partition, sources, heard()), false);
+    assert.equal(isTransferComplete(debt, partition, sources, heard(...sources.slice(1))), false);
+    assert.equal(isTransferComplete(debt, partition, sources, heard(...sources)), true);
   }
 });
 
 test('TR-6 the ledger reads back, and other bytes are harmless', () => {
   const ledger = fc.tuple(stand, stand, fc.boolean()).map(([before, after, isNew]) => {
-    return { stand: after, debts: grow(debtsOfNothing(before, SELF), before, after, SELF), isNew };
+    return { stand: after, debts: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };
   });
   const plain = ({
     stand: at,

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import fc from 'fast-check';
 import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult } from '../../main/contract/index.ts';
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { changesOf } from '../../main/shared/merge/changes.ts';
 import type { App } from '../../renderer/context/app.svelte.ts';
 import { ClosedEntries } from '../../renderer/features/editor/closed-entries.ts';
@@ -73,7 +73,7 @@ class Team {
   mergeItself = (): Promise<{ isOne: boolean }> =>
     this.#late(() => {
       const { siblings, base, context } = this.#read();
-      const merged = mergedByItself(siblings, base);
+      const merged = autoMerge(siblings, base);
       if (merged !== undefined)
         this.#write({ ...NAME, ...merged, encoding: 'utf8', context, writeId: `merged-${context}` }, 'a member');
       return { isOne: this.siblings.length === 1 };
@@ -157,9 +157,9 @@ function appOf(team: Team, person: string): App {
       placement: () => Promise.resolve(placement),
     },
     status: { memberId: person, team: { teamId: person } },
-    life: { id: person, living: () => Promise.resolve(new Set([person])) },
+    presence: { id: person, openWindowIds: () => Promise.resolve(new Set([person])) },
     copiesByDefault: 1,
-    overlays: { takeKind: () => null, isBegun: () => false },
+    overlays: { takeNewKey: () => null, isNewKey: () => false },
     readAhead: new ReadAhead(),
     moves,
     beginBucket: () => Promise.resolve(),

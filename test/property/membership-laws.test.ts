@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { admitMember, outlivesRemoval, removeMember } from '../../p2p/membership/admission.ts';
 import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
 import { Heartbeats } from '../../p2p/membership/heartbeats.ts';
-import { mergeRecords, recordBody, saysAll } from '../../p2p/membership/member-record.ts';
+import { mergeRecords, recordBody, subsumes } from '../../p2p/membership/member-record.ts';
 import { decodeRecords, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
 import type { MemberRecord, OwnStatus } from '../../p2p/types.ts';
 import { bucketRecord, memberRecord } from './arbitraries.ts';
@@ -67,8 +67,8 @@ test('MB-1 merge of member records is commutative, associative and idempotent', 
       assert.deepEqual(mergeRecords(a, b), mergeRecords(b, a));
       assert.deepEqual(mergeRecords(mergeRecords(a, b), c), mergeRecords(a, mergeRecords(b, c)));
       assert.deepEqual(mergeRecords(a, a), a);
-      assert.ok(saysAll(mergeRecords(a, b), a) && saysAll(mergeRecords(a, b), b));
-      assert.equal(saysAll(a, b), isDeepStrictEqual(mergeRecords(a, b), a));
+      assert.ok(subsumes(mergeRecords(a, b), a) && subsumes(mergeRecords(a, b), b));
+      assert.equal(subsumes(a, b), isDeepStrictEqual(mergeRecords(a, b), a));
     }),
     { numRuns: 500 },
   );
@@ -77,7 +77,7 @@ test('MB-1 merge of member records is commutative, associative and idempotent', 
 test('MB-2 removal beats incarnation, which beats status', () => {
   const wins = (winner: MemberRecord, loser: MemberRecord): void => {
     assert.equal(mergeRecords(winner, loser), winner);
-    assert.equal(saysAll(loser, winner), false);
+    assert.equal(subsumes(loser, winner), false);
   };
   wins(recordOf(1, 2, 'joining'), recordOf(1, 1, 'left'));
   for (let later = 1; later < STATUSES.length; later += 1) {

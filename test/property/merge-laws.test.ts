@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import type { ReadResult } from '../../main/contract/index.ts';
 import { cellKey, sameCell, type Cell, type Decision } from '../../main/shared/merge/decision.ts';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
-import { mergesByItself } from '../../main/shared/merge/merge-model.ts';
+import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
 import { mergeModel, type MergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
 import { outcomeOf, type Outcome } from '../../renderer/features/conflicts/model/outcome.ts';
 import { chosenCell, type Choices } from '../../renderer/features/conflicts/model/resolution.ts';
@@ -163,7 +163,7 @@ test('edits of different fields merge by themselves', () => {
       const zero = names.map(() => 0);
       const values = numbers.map((number, at) => make(zero.with(at, number)));
       const model = mergeModel(jsonReading(make(zero), values));
-      assert.ok(mergesByItself(model));
+      assert.ok(isFullyAutomatic(model));
       assert.ok(model.decisions.every(({ verdict }) => verdict.state === 'auto' && verdict.by.length === 1));
       same(valueOf(outcomeOf(model, {})), JSON.stringify(make(numbers)));
     }),

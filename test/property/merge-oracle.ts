@@ -1,5 +1,5 @@
 /** An oracle for auto-merges of random edits. It has its own parser and shares no code with the merge under test. */
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { COMMON_NAMES, textOf, type Sample } from './random-edits.ts';
 
 /** One line, item or field, with the heading and table header above it. */
@@ -17,7 +17,7 @@ export function mergeOf({ kind, contentType, base, versions }: Sample): string |
     (doc, index) =>
       ({ dot: `a:${index}`, value: textOf(kind, doc), contentType, encoding: 'utf8', deleted: false }) as const,
   );
-  return mergedByItself(others, first)?.value;
+  return autoMerge(others, first)?.value;
 }
 
 /** Describes the first violation in `merged`, or returns `undefined`. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
-import { spell } from '../../main/shared/merge/spelling.ts';
+import { serializeLike } from '../../main/shared/merge/json-style.ts';
 import type { Choice, Choices } from '../../renderer/features/conflicts/model/resolution.ts';
 import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
 import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
@@ -24,12 +24,12 @@ const written = fc
 test('WN-135 the formatted result parses to the merged value', () => {
   fc.assert(
     fc.property(value, fc.array(written, { minLength: 1, maxLength: 3 }), (merged, texts) => {
-      const text = spell(merged, texts);
+      const text = serializeLike(merged, texts);
       const read = parseLossless(text);
       assert.ok(read !== undefined, text);
       assert.equal(canonical(read), canonical(merged));
       const [first = ''] = texts;
-      assert.equal(spell(parseLossless(first) ?? null, texts), first);
+      assert.equal(serializeLike(parseLossless(first) ?? null, texts), first);
     }),
     { seed: 20_261_221, numRuns: 1_500 },
   );

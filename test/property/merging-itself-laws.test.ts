@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
 import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
@@ -39,7 +39,7 @@ const apart = fc
 test('LV-23 the result does not depend on the versions’ order', () => {
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
-      assert.deepEqual(mergedByItself(versions.toReversed(), base), mergedByItself(versions, base));
+      assert.deepEqual(autoMerge(versions.toReversed(), base), autoMerge(versions, base));
     }),
     RUNS,
   );
@@ -51,7 +51,7 @@ test('LV-23 members merge what windows would save without asking', () => {
       const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
       const outcome = outcomeOf(mergeModel(reading(versions.map(shown), shown(base))), {});
       if (outcome.ready && outcome.plan.do === 'put')
-        assert.deepEqual(mergedByItself(versions, base), {
+        assert.deepEqual(autoMerge(versions, base), {
           value: outcome.plan.value,
           contentType: outcome.plan.contentType,
         });
@@ -65,7 +65,7 @@ test('LV-23 a change made by only one side is in the result', () => {
   fc.assert(
     fc.property(apart, ({ base, versions: [one] }) => {
       const same = { ...base, dot: 'y:1' };
-      assert.equal(words(one && mergedByItself([one, same], base)?.value), words(one?.value ?? undefined));
+      assert.equal(words(one && autoMerge([one, same], base)?.value), words(one?.value ?? undefined));
     }),
     RUNS,
   );
@@ -81,7 +81,7 @@ test('LV-21 all releases pick the same of two merges of the same versions', () =
         [one, other],
         [other, one],
       ] as const)
-        assert.equal(words(mergedByItself([one, other], base)?.value), words(changed.value));
+        assert.equal(words(autoMerge([one, other], base)?.value), words(changed.value));
     }),
     RUNS,
   );
@@ -89,11 +89,11 @@ test('LV-21 all releases pick the same of two merges of the same versions', () =
     version(`a:${at}`, value, 'application/json'),
   ) as [Version, Version];
   for (const base of [plain, spelt])
-    assert.equal(mergedByItself([spelt, plain], base)?.value, plain.value, 'the first where both say the same');
+    assert.equal(autoMerge([spelt, plain], base)?.value, plain.value, 'the first where both say the same');
 });
 
 const together = (base: string, ...texts: readonly string[]): string | undefined =>
-  mergedByItself(
+  autoMerge(
     texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text, 'text/markdown')),
     version('z:1', base, 'text/markdown'),
   )?.value;
@@ -255,10 +255,10 @@ test('LV-24 deletions, binary values and versions without a base need a manual m
   const [base, one, two] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map((value, at) =>
     version(`a:${at}`, value, 'text/plain'),
   ) as [Version, Version, Version];
-  assert.deepEqual(mergedByItself([one, two], base), { value: 'A\nb\nC\n', contentType: 'text/plain' });
-  assert.equal(mergedByItself([one, two], undefined), undefined);
-  assert.equal(mergedByItself([one, version('b:1', null, '')], base), undefined);
-  assert.equal(mergedByItself([one, { ...two, encoding: 'base64' }], base), undefined);
-  assert.equal(mergedByItself([one, { ...two, value: 'X\nb\nc\n' }], base), undefined);
-  assert.equal(mergedByItself([one], base), undefined);
+  assert.deepEqual(autoMerge([one, two], base), { value: 'A\nb\nC\n', contentType: 'text/plain' });
+  assert.equal(autoMerge([one, two], undefined), undefined);
+  assert.equal(autoMerge([one, version('b:1', null, '')], base), undefined);
+  assert.equal(autoMerge([one, { ...two, encoding: 'base64' }], base), undefined);
+  assert.equal(autoMerge([one, { ...two, value: 'X\nb\nc\n' }], base), undefined);
+  assert.equal(autoMerge([one], base), undefined);
 });

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
-import { woven } from '../../renderer/features/text/one-line.ts';
+import { interleave } from '../../renderer/features/text/interleave.ts';
 
 const RUNS = { seed: 20_261_222, numRuns: 3_000 };
 
@@ -17,7 +17,7 @@ const version = (dot: string, value: string, contentType: string): Version => ({
 });
 
 const together = (base: string, texts: readonly string[], contentType = 'text/markdown'): string | undefined =>
-  mergedByItself(
+  autoMerge(
     texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text, contentType)),
     version('z:1', base, contentType),
   )?.value;
@@ -298,7 +298,7 @@ test('LV-43 an edit that two people type at once is made once', () => {
     theirs: 'Stock 9\n\nLog\nBen\n',
     contentType: 'text/markdown',
   };
-  assert.equal(woven(sides, false, false), 'Stock 9\n\nLog\nAnn\nBen\n');
+  assert.equal(interleave(sides, false, false), 'Stock 9\n\nLog\nAnn\nBen\n');
 });
 
 test('LV-56 a line that several people add is there once', () => {

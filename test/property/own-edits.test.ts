@@ -2,19 +2,27 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { apply, changesOf, cross, invert, join, replacement, type Changes } from '../../main/shared/merge/changes.ts';
+import {
+  apply,
+  changesOf,
+  transform,
+  invert,
+  compose,
+  replacement,
+  type Changes,
+} from '../../main/shared/merge/changes.ts';
 import { changesBetween } from '../../main/shared/merge/difference.ts';
-import { joinedText } from '../../renderer/features/text/joining.ts';
-import { toKept, toShown } from '../../renderer/features/text/line-ends.ts';
+import { mergeText } from '../../renderer/features/text/merge-text.ts';
+import { toStored, toShown } from '../../renderer/features/text/line-endings.ts';
 import {
   edited,
-  kept,
+  withSavePoint,
   opened,
   received,
   redone,
   undone,
-  type OwnEdits,
-} from '../../renderer/features/text/own-edits.ts';
+  type UndoHistory,
+} from '../../renderer/features/text/undo-history.ts';
 
 const SEED = { seed: 20_261_219 };
 const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', '\r\n', '😀', '😁'), maxLength: 12 });
@@ -37,12 +45,12 @@ test('WN-131 concurrent changes converge when rebased onto each other', () => {
   fc.assert(
     fc.property(text, text, text, (base, one, other) => {
       const [a, b] = [changesBetween(base, one), replacement(base, other)];
-      const [overB, overA] = cross(a, b);
+      const [overB, overA] = transform(a, b);
       assert.equal(apply(other, overB), apply(one, overA));
       assert.deepEqual([apply(base, a), apply(one, invert(a))], [one, base]);
       const on = changesBetween(one, other);
-      assert.equal(apply(base, join(a, on)), other);
-      assert.equal(apply(other, invert(join(a, on))), base);
+      assert.equal(apply(base, compose(a, on)), other);
+      assert.equal(apply(other, invert(compose(a, on))), base);
     }),
     { ...SEED, numRuns: 3_000 },
   );
@@ -59,7 +67,7 @@ const event: fc.Arbitrary<Event> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ is: fc.constant('theirs' as const), what: splice }) },
 );
 
-function turnedAll(edits: OwnEdits, turn: typeof undone): { readonly edits: OwnEdits; readonly steps: number } {
+function turnedAll(edits: UndoHistory, turn: typeof undone): { readonly edits: UndoHistory; readonly steps: number } {
   let steps = 0;
   for (let turned = turn(edits); turned !== undefined; turned = turn(edits)) [edits, steps] = [turned.edits, steps + 1];
   return { edits, steps };
@@ -79,7 +87,7 @@ test('WN-131 undo stops at the latest remote text', () => {
             theirs: apply(outside, changing(outside, one.what)),
             contentType: 'text/plain',
           };
-          const joined = joinedText({ ...news, mine: edits.text });
+          const joined = mergeText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
           outside = news.theirs;
@@ -116,12 +124,11 @@ test('WN-132 others’ text is shown, and undo leaves it', () => {
         if (is === 'type')
           edits = edited(edits, replacement(edits.text, withLine(edits.text, at, `own ${count}`)), 'text', false);
         else if (is === 'undo') edits = undone(edits)?.edits ?? edits;
-        else if (is === 'save') [edits, common] = [kept(edits), edits.text];
+        else if (is === 'save') [edits, common] = [withSavePoint(edits), edits.text];
         else {
           const isSaved = edits.text === common;
           const news = { common, theirs: withLine(common, at, `THEIRS ${count}`), contentType: 'text/markdown' };
-          const joined =
-            joinedText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
+          const joined = mergeText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
           edits = received(edits, news, joined);
           common = news.theirs;
           if (isSaved) assert.equal(edits.text, common);
@@ -165,14 +172,14 @@ test('WN-131 undo and redo make no value that nobody wrote', () => {
             false,
           );
           others.delete(field);
-        } else if (is === 'save') [edits, common] = [kept(edits), edits.text];
+        } else if (is === 'save') [edits, common] = [withSavePoint(edits), edits.text];
         else if (is === 'theirs') {
           const news = {
             common,
             theirs: textOf({ ...fieldsOf(common), [field]: value }),
             contentType: 'application/json',
           };
-          const joined = joinedText({ ...news, mine: edits.text });
+          const joined = mergeText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
           common = news.theirs;
@@ -199,7 +206,7 @@ test('WN-130 typing leaves all other line ends alone', () => {
         const shown = toShown(kept);
         const from = at % (shown.length + 1);
         const to = Math.min(shown.length, from + length);
-        const changes = toKept(kept, [{ from, to, insert }]);
+        const changes = toStored(kept, [{ from, to, insert }]);
         const after = apply(kept, changes);
         assert.equal(toShown(after), shown.slice(0, from) + insert + shown.slice(to));
         if (/\r(?!\n)/.test(kept)) return;

@@ -123,7 +123,7 @@ test('QP-3 a tally agrees with a full recount', () => {
             const isHopeful = (other: string): boolean =>
               answers.has(other) || !(failures.has(other) || laggards.has(other));
             assert.equal(
-              tally.isStoodFor(member),
+              tally.hasFallback(member),
               [...asked.values()].some((one) => one.standsFor === member && isHopeful(one.member)),
             );
             const own = asked.get(member);

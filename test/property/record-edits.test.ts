@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 
 const version = (dot: string, value: string): Version => ({
@@ -14,7 +14,7 @@ const version = (dot: string, value: string): Version => ({
 });
 
 const together = (base: string, ...texts: readonly string[]): string | undefined =>
-  mergedByItself(
+  autoMerge(
     texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text)),
     version('z:1', base),
   )?.value;

@@ -81,7 +81,7 @@ class Team {
       before,
       seen,
       { dot, value: new Uint8Array([1]), contentType: '', writtenBy: '', writtenAt: 0, writeId: id },
-      { told },
+      { tokenWrites: told },
     ).object;
   }
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Seat, VirtualNode } from '../../p2p/ring/hash-ring.ts';
+import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
 import { createRing, ownerIndex, preferZones, walk } from '../../p2p/ring/hash-ring.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
 import type { RingMember } from '../../p2p/ring/ring-member.ts';
@@ -24,13 +24,13 @@ const seat = fc.record({
 });
 const seats = fc
   .tuple(seat, seat, seat, seat, seat, seat)
-  .map((all): ReadonlyMap<string, Seat> => new Map(all.map((value, index) => ['ABCDEF'[index] ?? '', value])));
+  .map((all): ReadonlyMap<string, FailureDomain> => new Map(all.map((value, index) => ['ABCDEF'[index] ?? '', value])));
 
 /** Visits every virtual node clockwise from the position, without binary search or modular arithmetic. */
 function dumbWalk(
   nodes: readonly VirtualNode[],
   position: bigint,
-  where: ReadonlyMap<string, Seat>,
+  where: ReadonlyMap<string, FailureDomain>,
   limit: number,
 ): string[] {
   const inOrder = [...nodes].sort((a, b) =>

@@ -2,7 +2,7 @@
  * A slow, literal implementation of the placement rule, used as the oracle for `p2p/ring`. Its path search tries every
  * copy with every member that could take it.
  */
-import type { Bounds, Holders, Meeting } from '../../p2p/ring/bounded-loads.ts';
+import type { Bounds, Holders, Candidate } from '../../p2p/ring/bounded-loads.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
 import { createRing, preferZones, walk } from '../../p2p/ring/hash-ring.ts';
 import type { PreferenceList } from '../../p2p/ring/placement.ts';
@@ -29,7 +29,7 @@ export function slowLists(all: readonly RingMember[], partitions: number, n: num
     return hasZones ? preferZones(met, seats, copies) : met;
   });
   const meetings = walks.map((met, partition) =>
-    met.map(({ member, token }): Meeting => ({
+    met.map(({ member, token }): Candidate => ({
       member: members.findIndex((one) => one.member === member),
       distance: Number((((token - (ends[partition] ?? 0n) + RING_SIZE) % RING_SIZE) * BigInt(RING_STEPS)) / RING_SIZE),
       zone: zoneOf(seats.get(member) as RingMember),
@@ -65,7 +65,7 @@ interface Step {
 
 /** @param first The choice without load bounds: for each partition, `copies` ranks in its walk. */
 function boundLoads(
-  walks: readonly (readonly Meeting[])[],
+  walks: readonly (readonly Candidate[])[],
   first: readonly Holders[],
   bounds: readonly Bounds[],
 ): readonly Holders[] {
@@ -83,13 +83,13 @@ function boundLoads(
 
 class BoundedLoads {
   readonly holders: number[][];
-  readonly #walks: readonly (readonly Meeting[])[];
+  readonly #walks: readonly (readonly Candidate[])[];
   readonly #first: readonly Holders[];
   readonly #bounds: readonly Bounds[];
   /** For each member: its rank in the walk of each partition that it holds. */
   readonly #kept: Map<PartitionId, number>[];
 
-  constructor(walks: readonly (readonly Meeting[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
+  constructor(walks: readonly (readonly Candidate[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
     this.#walks = walks;
     this.#first = first;
     this.#bounds = bounds;

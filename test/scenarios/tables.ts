@@ -14,7 +14,7 @@ import { clockHash } from '../../p2p/causality/object-codec.ts';
 import { Heartbeats } from '../../p2p/membership/heartbeats.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import { differingLeaves, LEAF_BYTES, rootOf } from '../../p2p/repair/merkle-hash.ts';
-import type { Seat, VirtualNode } from '../../p2p/ring/hash-ring.ts';
+import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
 import { createRing, walk } from '../../p2p/ring/hash-ring.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
@@ -67,7 +67,9 @@ export class Tables {
   }
 
   #list(position: string, n: number): string {
-    const seats = new Map<string, Seat>(this.#ring.map(({ member }) => [member, { machine: member, zone: undefined }]));
+    const seats = new Map<string, FailureDomain>(
+      this.#ring.map(({ member }) => [member, { machine: member, zone: undefined }]),
+    );
     const nodes = walk(this.#ring, BigInt(position), seats, n);
     return `${position}: ${nodes.map(({ member, token }) => `${member}${token}`).join(' ')}`;
   }

@@ -96,7 +96,7 @@ export class GossipTeam {
       kind: 'heartbeat',
       member: self,
       heartbeat: heartbeats.of(self),
-      boot: heartbeats.lifeOf(self),
+      boot: heartbeats.bootOf(self),
       record: undefined,
     }).length;
   }

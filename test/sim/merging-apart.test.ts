@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AutomaticMerges } from '../../main/records/automatic-merges.ts';
+import { MergeScheduler } from '../../main/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/index.ts';
 import type { Outcome, ReadOutcome, ReadSibling } from '../../p2p/kernel/commands.ts';
-import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/features/conflicts/model/saving.ts';
-import { commonOf } from '../../renderer/client/sibling.ts';
+import { commonAncestorOf } from '../../renderer/client/sibling.ts';
 import { sibling } from '../unit/renderer/features/conflicts/support.ts';
 import { Lab } from './lab.ts';
 import { MERGED } from '../../p2p/write-id.ts';
@@ -147,7 +147,7 @@ test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
 test('LV-29 a three-sibling merge does not revive deleted text', () => {
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
-  const merges = new AutomaticMerges({
+  const merges = new MergeScheduler({
     self: 'ada',
     execute: (command, done) => lab.member('ada').execute(command, done),
     bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
@@ -182,7 +182,7 @@ test('LV-21 a merge made by two members at once is the next merge’s base', () 
   const lab = new Lab({ up: names });
   const merges = names.map(
     (self) =>
-      new AutomaticMerges({
+      new MergeScheduler({
         self,
         execute: (command, done) => lab.member(self).execute(command, done),
         bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
@@ -224,7 +224,7 @@ test('LV-21 two releases that merge differently at the same time converge', () =
     let isFirst = true;
     const merges = names.map(
       (self) =>
-        new AutomaticMerges({
+        new MergeScheduler({
           self,
           bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
           execute: (command, done) => {
@@ -348,7 +348,7 @@ test('LV-26 an undone merge stays until its versions are restored on their base'
     assert.ok(read(lab, 'ben').siblings.some(({ value }) => textOf(value) === merged.value));
     const { siblings, ...rest } = await windowOn(lab, 'cleo').get({ bucket: 'notes', key: 'plan' });
     assert.equal(
-      mergedByItself(siblings, commonOf(rest)),
+      autoMerge(siblings, commonAncestorOf(rest)),
       undefined,
       'if it breaks off here, nobody is offered a merge that drops an edit',
     );

@@ -1,5 +1,5 @@
-/** Runs the real auto-merge (`main/records/automatic-merges.ts`) on simulated members, in virtual time. */
-import { AutomaticMerges, type MergePorts } from '../../main/records/automatic-merges.ts';
+/** Runs the real auto-merge (`main/records/merge-scheduler.ts`) on simulated members, in virtual time. */
+import { MergeScheduler, type MergePorts } from '../../main/records/merge-scheduler.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -27,7 +27,7 @@ export class Merging {
   readonly #sim: Simulator;
   readonly #history: History;
   readonly #tamper: Tamper;
-  readonly #merges = new Map<string, AutomaticMerges>();
+  readonly #merges = new Map<string, MergeScheduler>();
 
   constructor(sim: Simulator, history: History, tamper: Tamper) {
     this.#sim = sim;
@@ -45,7 +45,7 @@ export class Merging {
     )
       return;
     this.#merges.get(process)?.stop();
-    this.#merges.set(process, new AutomaticMerges(this.#portsOf(this.#sim.member(process))));
+    this.#merges.set(process, new MergeScheduler(this.#portsOf(this.#sim.member(process))));
   }
 
   noticed(process: string, notice: Notice): void {

@@ -231,7 +231,7 @@ export function leaksRequests({ core }: Node): void {
 
 /** Defect: writes that a lost store had acknowledged are assumed to be on all remaining owners. */
 export function forgetsLostStores({ core }: Node): void {
-  core.team.lostStores.look = () => undefined;
+  core.team.lostStores.update = () => undefined;
 }
 
 export function stopsBeingAlive({ core }: Node): void {
@@ -308,8 +308,8 @@ export function ignoresHorizons({
     fencing: { epoch },
   },
 }: Node): void {
-  const heard = epoch.heard.bind(epoch);
-  epoch.heard = (from, told) => heard(from, { ...told, minEpoch: 0, isSure: true });
+  const heard = epoch.receive.bind(epoch);
+  epoch.receive = (from, told) => heard(from, { ...told, minEpoch: 0, isSure: true });
   epoch.isBefore = () => false;
 }
 

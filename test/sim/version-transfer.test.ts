@@ -1,7 +1,7 @@
 /** CV-21: earlier versions are transferred with their key to each new owner. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OWED_VERSIONS_ROW } from '../../p2p/repair/owed-versions.ts';
+import { OWED_VERSIONS_ROW } from '../../p2p/repair/pending-versions.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { encodeMessage } from '../../p2p/wire/codec.ts';
 import type { Message } from '../../p2p/wire/message.ts';

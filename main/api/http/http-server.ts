@@ -9,14 +9,14 @@ import { parseTarget, sendBytes, sendJson, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from '../../files/file-links.ts';
-import { linkServer, type ServeLink } from '../socket/socket-server.ts';
-import { filesToSpare } from '../socket/open-files.ts';
+import { linkServer, type ServeLink } from './download-links.ts';
+import { filesToSpare } from './open-files.ts';
 import { route, type RouteTable, tableOf } from './router.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { callRoutes } from './routes/calls.ts';
 import { sheetRoutes } from './routes/sheets.ts';
 import { transferRoutes } from './routes/transfer.ts';
-import { createSocketDoor } from '../socket/socket.ts';
+import { createSocketEndpoint } from '../socket/socket.ts';
 import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
 
@@ -58,7 +58,7 @@ export async function startHttp({
     serve(port) {
       const guard = guardAt(port);
       const watchers = createWatchers(dispatch);
-      const door = createSocketDoor({
+      const door = createSocketEndpoint({
         admit(request, query) {
           guard.checkSource(request);
           guard.checkGivenToken(query.get('token') ?? undefined);

@@ -4,12 +4,12 @@ import { ApiError } from '../../contract/api-error.ts';
 import { noTeam } from '../../engine/call.ts';
 import type { NewPhone, PhoneInfo, Phones } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
-import type { PhoneDesk } from '../../contract/index.ts';
+import type { PhoneRegistry } from '../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import type { Log } from '../../engine/engine.ts';
-import { keptPort } from '../../device/listen-ports.ts';
-import { type Door, type Entered, NO_KEY, openDoor, type PhoneKey } from './phone-server.ts';
+import { stablePort } from '../../device/listen-ports.ts';
+import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
 import { lanHosts } from './lan-hosts.ts';
 import { phoneDispatch } from './phone-dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
@@ -53,7 +53,7 @@ const form = v.object({
   phones: phonesForm,
 });
 
-export class OwnPhones implements PhoneDesk {
+export class OwnPhones implements PhoneRegistry {
   readonly #init: OwnPhonesInit;
   readonly #now: () => number;
   readonly #keys: PhoneKeys;
@@ -65,9 +65,9 @@ export class OwnPhones implements PhoneDesk {
   /** The team that the keys are valid for. */
   #teamId: string | null;
   #place: Place | null;
-  #door: Door | undefined;
+  #server: PhoneServer | undefined;
   /** Why the server could not start. */
-  #trouble: string | null = null;
+  #listenError: string | null = null;
   #keptAt = 0;
   /** False while there are unsaved changes. */
   #isKept = true;
@@ -88,8 +88,8 @@ export class OwnPhones implements PhoneDesk {
   /** Starts the server if there are phones. */
   async begin(served: Served): Promise<void> {
     this.#served = served;
-    this.#stopEvents = served.dispatch.onTeam(() => this.#look());
-    this.#look();
+    this.#stopEvents = served.dispatch.onTeam(() => this.#onTeamChanged());
+    this.#onTeamChanged();
     await this.#settle();
   }
 
@@ -109,9 +109,9 @@ export class OwnPhones implements PhoneDesk {
       expiresAt: iso(expiresAt),
     }));
     const hosts = this.#hosts();
-    const door = this.#door;
+    const door = this.#server;
     // A listening socket stays open after its address disappears.
-    const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#trouble;
+    const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#listenError;
     return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
@@ -124,8 +124,8 @@ export class OwnPhones implements PhoneDesk {
       throw error;
     });
     const { phoneId, code, expiresAt } = this.#keys.expect(name);
-    setTimeout(() => void this.#settle().then(() => this.#tell()), CODE_LIVES_MS + 1).unref();
-    this.#tell();
+    setTimeout(() => void this.#settle().then(() => this.#notify()), CODE_LIVES_MS + 1).unref();
+    this.#notify();
     return { phoneId, url: `${door.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
   }
 
@@ -133,7 +133,7 @@ export class OwnPhones implements PhoneDesk {
     // Close the pages before revoking the key, so that they can still clear their typing state.
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
     if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
-    this.#tell();
+    this.#notify();
     try {
       await this.#keep();
     } catch (error) {
@@ -162,7 +162,7 @@ export class OwnPhones implements PhoneDesk {
   }
 
   /** Revokes all keys when the team changes. */
-  #look(): void {
+  #onTeamChanged(): void {
     const teamId = this.#served?.teamId() ?? null;
     if (teamId === this.#teamId) return;
     this.#teamId = teamId;
@@ -174,14 +174,14 @@ export class OwnPhones implements PhoneDesk {
         this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
       );
     void this.#settle();
-    this.#tell();
+    this.#notify();
   }
 
   #settle(): Promise<void> {
     return this.#inTurn(async () => {
       const isWanted = !this.#isStopped && this.#keys.phones.length + this.#keys.expected.length > 0;
       if (!isWanted) return this.#close();
-      if (this.#door !== undefined) return;
+      if (this.#server !== undefined) return;
       clearTimeout(this.#timer);
       try {
         await this.#openAt(this.#init.at?.host ?? this.#place?.host ?? this.#choose(undefined));
@@ -204,21 +204,21 @@ export class OwnPhones implements PhoneDesk {
         'BAD_REQUEST',
         `host: one of ${hosts.join(', ') || 'none, as this computer is in no network'}`,
       );
-    const open = this.#door?.host;
+    const open = this.#server?.host;
     const chosen = host ?? (open !== undefined && hosts.includes(open) ? open : hosts[0]);
     if (chosen === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noNetworkForPhones'));
     return chosen;
   }
 
   /** Starts the server on `host`, or moves it there. @throws ApiError `BAD_REQUEST`. */
-  async #openAt(host: string): Promise<Door> {
-    if (this.#door?.host === host) return this.#door;
-    if (this.#door !== undefined) await this.#close();
+  async #openAt(host: string): Promise<PhoneServer> {
+    if (this.#server?.host === host) return this.#server;
+    if (this.#server !== undefined) await this.#close();
     const { at, log } = this.#init;
     const served = this.#served;
     if (served === undefined || this.#isStopped) throw noTeam();
-    const listenAt = (port: number): Promise<Door> =>
-      openDoor({
+    const listenAt = (port: number): Promise<PhoneServer> =>
+      startPhoneServer({
         host,
         port,
         serveFile: served.serveFile,
@@ -231,27 +231,27 @@ export class OwnPhones implements PhoneDesk {
       const door =
         at !== undefined && at.port !== 0
           ? await listenAt(at.port)
-          : await listenAt(await keptPort(host, this.#place?.port));
-      [this.#door, this.#trouble] = [door, null];
+          : await listenAt(await stablePort(host, this.#place?.port));
+      [this.#server, this.#listenError] = [door, null];
       this.#place = { host, port: door.port };
-      this.#tell();
+      this.#notify();
       return door;
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       const isElsewhere = error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL';
       const trouble = isElsewhere ? elsewhereWords(host) : `Phones cannot come in at ${host}: ${why}`;
-      if (trouble !== this.#trouble) {
+      if (trouble !== this.#listenError) {
         log('warn', 'Phones cannot come in for now.', { err: error });
-        this.#trouble = trouble;
-        this.#tell();
+        this.#listenError = trouble;
+        this.#notify();
       }
       throw new ApiError('BAD_REQUEST', t.phrase('cannotListenForPhones', { host, why }));
     }
   }
 
   async #close(): Promise<void> {
-    const door = this.#door;
-    [this.#door, this.#trouble] = [undefined, null];
+    const door = this.#server;
+    [this.#server, this.#listenError] = [undefined, null];
     await door?.stop();
   }
 
@@ -263,7 +263,7 @@ export class OwnPhones implements PhoneDesk {
         err: error,
       }),
     );
-    this.#tell();
+    this.#notify();
     return key;
   }
 
@@ -303,7 +303,7 @@ export class OwnPhones implements PhoneDesk {
 
   #saw(phoneId: string): void {
     this.#keys.see(phoneId);
-    this.#tell();
+    this.#notify();
     this.#keepAfter(SEEN_KEPT_MS);
   }
 
@@ -331,7 +331,7 @@ export class OwnPhones implements PhoneDesk {
     return done;
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const handler of this.#handlers) handler();
   }
 }

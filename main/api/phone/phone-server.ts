@@ -9,11 +9,11 @@ import { parseTarget, readJson, sendJson } from '../http/exchange.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
 import { sourceCheck } from '../http/guard.ts';
 import { bracketed, openListener } from '../http/listener.ts';
-import { createSocketDoor, type Admission, type Dismissal } from '../socket/socket.ts';
+import { createSocketEndpoint, type Admission, type Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import { KEY_IDLE_MS } from './phone-keys.ts';
 
-export interface Door {
+export interface PhoneServer {
   readonly host: string;
   readonly port: number;
   /** The URL that phones open. */
@@ -26,7 +26,7 @@ export interface PhoneKey {
   readonly key: string;
 }
 
-export interface DoorInit {
+export interface PhoneServerInit {
   readonly host: string;
   /** 0: the system picks one. */
   readonly port: number;
@@ -55,14 +55,14 @@ const CODE_BODY_BYTES_MAX = 1_024;
 const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 
 /** @throws the listener's error, such as `EADDRNOTAVAIL`. */
-export async function openDoor({
+export async function startPhoneServer({
   host,
   port: wanted,
   serveFile,
   redeem,
   enter,
   onUnexpected,
-}: DoorInit): Promise<Door> {
+}: PhoneServerInit): Promise<PhoneServer> {
   const tries = new WrongTries(() => performance.now());
   /** @throws ApiError `OVERLOADED`. */
   const inTries = <T>(
@@ -85,7 +85,7 @@ export async function openDoor({
     serve(port) {
       const checkSource = sourceCheck(host, port);
       const cookie = cookieOf(port);
-      const sockets = createSocketDoor({
+      const sockets = createSocketEndpoint({
         admit(request): Admission {
           checkSource(request);
           const key = cookie.in(request);

@@ -6,12 +6,12 @@ import { errorBody, statusOf } from '../../contract/api-error.ts';
 import { parseTarget } from '../http/exchange.ts';
 import { openSession, type SessionDispatch } from './frames.ts';
 
-export interface SocketDoor {
+export interface SocketEndpoint {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   stop(): void;
 }
 
-export interface SocketDoorInit {
+export interface SocketEndpointInit {
   /** Authenticates the upgrade request. @throws ApiError to reject it. */
   readonly admit: (request: IncomingMessage, query: URLSearchParams) => Admission;
   readonly onUnexpected: (error: unknown) => void;
@@ -50,7 +50,11 @@ const PING_MS = 30_000;
 /** How long a dismissed client has to complete the closing handshake. */
 const FAREWELL_MS = 500;
 
-export function createSocketDoor({ admit, onUnexpected, socketsMax = SOCKETS_MAX }: SocketDoorInit): SocketDoor {
+export function createSocketEndpoint({
+  admit,
+  onUnexpected,
+  socketsMax = SOCKETS_MAX,
+}: SocketEndpointInit): SocketEndpoint {
   const server = new WebSocketServer({ noServer: true, maxPayload: FRAME_BYTES_MAX, perMessageDeflate: false });
   const answered = new WeakSet<WebSocket>();
   const ping = setInterval(() => {

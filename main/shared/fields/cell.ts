@@ -15,7 +15,7 @@ export type Cell = string | number | boolean | CalendarDate | null;
 export const isEmpty = (cell: Cell | undefined): boolean =>
   cell === undefined || cell === null || (typeof cell === 'string' && cell.trim() === '');
 
-export function spell(cell: Cell | undefined): string {
+export function cellToText(cell: Cell | undefined): string {
   if (cell === undefined || cell === null) return '';
   return cell instanceof CalendarDate ? cell.iso : String(cell);
 }

@@ -71,7 +71,7 @@ export function isToggle(field: RecordField | undefined): boolean {
 }
 
 /** The validation error for a field name, or `null` if the name is valid. */
-export function fieldNameFault(name: string, others: readonly string[]): string | null {
+export function fieldNameError(name: string, others: readonly string[]): string | null {
   if (name.trim() === '') return t('nameMissing');
   return others.includes(name) ? t('nameTaken') : null;
 }
@@ -87,18 +87,18 @@ export function parseInput(kind: FieldKind, typed: string): ParsedInput {
 /** Converts the value to another kind. Returns `undefined` if that would lose data. */
 export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {
   if (kind === 'json' || kind === field.kind) return field.written;
-  if (isBlank(field)) return startOf(kind, today);
+  if (isBlank(field)) return initialValue(kind, today);
   const { parse, convert: fromText = parse } = kindNamed(kind);
   return fromText(textOf(field));
 }
 
 /** The JSON that a new field of this kind starts with. */
-export function startOf(kind: FieldKind, today: string): string {
+export function initialValue(kind: FieldKind, today: string): string {
   return kindNamed(kind).initial(today);
 }
 
 /** Whether the control for `kind` can still show the field's value, so that it is not replaced while the user types. */
-export function staysAs(kind: FieldKind, field: RecordField): boolean {
+export function canShowAs(kind: FieldKind, field: RecordField): boolean {
   if (kind === 'json' || kind === field.kind) return true;
   if (kind === 'text') return kindNamed(field.kind).isString;
   return kindNamed(kind).isString && field.kind === 'text' && field.text === '';

@@ -67,7 +67,7 @@ export function dayAndMonth(text: string): string | undefined {
 }
 
 /** Expands a two-digit year: `3/4/26` becomes `3/4/2026`. */
-export function withWholeYear(text: string): string {
+export function withFullYear(text: string): string {
   return text.replace(
     SHORT_YEAR,
     (_, before: string, __, year: string) => `${before}${Number(year) > LAST_OF_2000 ? 19 : 20}${year}`,
@@ -76,7 +76,7 @@ export function withWholeYear(text: string): string {
 
 /** Drops the time and expands the year: `3/4/26 14:30` becomes `3/4/2026`. */
 export function withoutTime(text: string): string {
-  return withWholeYear(text.replace(TIME_BEHIND, ''));
+  return withFullYear(text.replace(TIME_BEHIND, ''));
 }
 
 /** Infers the order of day and month from the first unambiguous date, such as `31/12/2026`. */

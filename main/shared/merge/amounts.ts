@@ -146,15 +146,15 @@ export function haveFormat(texts: readonly string[], mark: DecimalMark | undefin
 }
 
 /** True if a spreadsheet could write `number` as this amount without a format. It writes at most 15 digits. */
-export function isSpelledSo({ value, lost }: Amount, number: number): boolean {
+export function couldBeWrittenAs({ value, lost }: Amount, number: number): boolean {
   return lost !== undefined && (Math.abs(number - value) <= lost || hasSameDigits(number, value));
 }
 
 /** True if a spreadsheet could display `number` as this amount with some number format. */
-export function isShownSo(amount: Amount, number: number): boolean {
+export function couldBeDisplayedAs(amount: Amount, number: number): boolean {
   // The factor allows for floating-point error.
   return (
-    isSpelledSo(amount, number) ||
+    couldBeWrittenAs(amount, number) ||
     (amount.lost !== undefined &&
       (amount.shown === number || Math.abs(number - amount.value) <= (amount.step / 2) * (1 + 1e-9)))
   );

@@ -80,7 +80,7 @@ export function invert(changes: Changes): Changes {
   return parts.all;
 }
 
-export function isNothing(changes: Changes): boolean {
+export function isNoChange(changes: Changes): boolean {
   return changes.every((part) => part.do === 'keep');
 }
 
@@ -95,7 +95,7 @@ export function endOf(changes: Changes): number {
 }
 
 /** Composes two changes: the result has the effect of `a` followed by `b`. */
-export function join(a: Changes, b: Changes): Changes {
+export function compose(a: Changes, b: Changes): Changes {
   const [one, other, parts] = [new Reader(a), new Reader(b), new Parts()];
   for (;;) {
     const [left, right] = [one.next, other.next];
@@ -116,7 +116,7 @@ export function join(a: Changes, b: Changes): Changes {
  * Transforms concurrent changes: returns `a` rebased on `b`, and `b` rebased on `a`. If both insert at the same
  * position, the text of `a` comes first.
  */
-export function cross(a: Changes, b: Changes): readonly [a: Changes, b: Changes] {
+export function transform(a: Changes, b: Changes): readonly [a: Changes, b: Changes] {
   const [one, other, afterB, afterA] = [new Reader(a), new Reader(b), new Parts(), new Parts()];
   for (;;) {
     const [left, right] = [one.next, other.next];

@@ -37,13 +37,13 @@ export type SourceNode =
 export type SourceObject = Extract<SourceNode, { kind: 'object' }>;
 export type SourceArray = Extract<SourceNode, { kind: 'array' }>;
 
-export interface SourceFault {
+export interface JsonSyntaxError {
   readonly at: number;
   /** The error message, in the current language. */
   readonly why: string;
 }
 
-export type Parsed = { readonly root: SourceNode } | { readonly fault: SourceFault };
+export type Parsed = { readonly root: SourceNode } | { readonly fault: JsonSyntaxError };
 
 /** Some programs start a text with this invisible character to mark its encoding. */
 export const BYTE_ORDER_MARK = '\uFEFF';
@@ -66,20 +66,20 @@ function parse(text: string): Parsed {
   try {
     return { root: reader.document() };
   } catch (error) {
-    if (error instanceof Fault) return { fault: error };
+    if (error instanceof ParseError) return { fault: error };
     throw error;
   }
 }
 
 /** The line and column of an offset, both counted from 1. */
-export function placeOf(text: string, at: number): { readonly line: number; readonly column: number } {
+export function lineAndColumn(text: string, at: number): { readonly line: number; readonly column: number } {
   const before = text.slice(text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0, at).split(/\r\n|\r|\n/);
   return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
 }
 
 /** Formats an error with its position: "Line 3, column 5: a value is missing here." */
-export function faultWords(text: string, { at, why }: SourceFault): string {
-  const { line, column } = placeOf(text, at);
+export function formatJsonError(text: string, { at, why }: JsonSyntaxError): string {
+  const { line, column } = lineAndColumn(text, at);
   return t('jsonError', { line: String(line), column: String(column), why });
 }
 
@@ -95,7 +95,7 @@ export function hasRepeatedNames(object: SourceObject): boolean {
   return object.parts.some(({ name }) => names.size === names.add(name).size);
 }
 
-class Fault extends Error implements SourceFault {
+class ParseError extends Error implements JsonSyntaxError {
   readonly at: number;
   readonly #phrase: Phrase;
 
@@ -123,10 +123,10 @@ class Reader {
   document(): SourceNode {
     if (this.#text.startsWith(BYTE_ORDER_MARK)) this.#at = BYTE_ORDER_MARK.length;
     this.#blank();
-    if (this.#at === this.#text.length) throw new Fault(this.#at, t.phrase('jsonEmpty'));
+    if (this.#at === this.#text.length) throw new ParseError(this.#at, t.phrase('jsonEmpty'));
     const root = this.#value();
     this.#blank();
-    if (this.#at < this.#text.length) throw new Fault(this.#at, t.phrase('jsonTrailingText'));
+    if (this.#at < this.#text.length) throw new ParseError(this.#at, t.phrase('jsonTrailingText'));
     return root;
   }
 
@@ -150,7 +150,7 @@ class Reader {
   }
 
   #nested(read: () => SourceNode): SourceNode {
-    if ((this.#depth += 1) > DEPTH_MAX) throw new Fault(this.#at, t.phrase('jsonTooDeep', { depth: DEPTH_MAX }));
+    if ((this.#depth += 1) > DEPTH_MAX) throw new ParseError(this.#at, t.phrase('jsonTooDeep', { depth: DEPTH_MAX }));
     const node = read();
     this.#depth -= 1;
     return node;
@@ -172,23 +172,23 @@ class Reader {
   #comma(end: string): void {
     const at = this.#at;
     if (this.#text[at] !== ',')
-      throw new Fault(at, t.phrase(at === this.#text.length ? 'jsonUnclosed' : 'jsonCommaMissing', { end }));
+      throw new ParseError(at, t.phrase(at === this.#text.length ? 'jsonUnclosed' : 'jsonCommaMissing', { end }));
     this.#at += 1;
     this.#blank();
-    if (this.#text[this.#at] === end) throw new Fault(at, t.phrase('jsonTrailingComma'));
+    if (this.#text[this.#at] === end) throw new ParseError(at, t.phrase('jsonTrailingComma'));
   }
 
   #member(): SourceMember {
     const from = this.#at;
     if (this.#text[from] !== '"')
-      throw new Fault(
+      throw new ParseError(
         from,
         from === this.#text.length ? t.phrase('jsonUnclosed', { end: '}' }) : t.phrase('jsonNameMissing'),
       );
     const name = this.#string();
     const nameTo = this.#at;
     this.#blank();
-    if (this.#text[this.#at] !== ':') throw new Fault(this.#at, t.phrase('jsonColonMissing', { name }));
+    if (this.#text[this.#at] !== ':') throw new ParseError(this.#at, t.phrase('jsonColonMissing', { name }));
     this.#at += 1;
     this.#blank();
     const value = this.#value();
@@ -200,13 +200,13 @@ class Reader {
     let isPlain = true;
     for (let at = from + 1; ; at += 1) {
       const code = this.#text.charCodeAt(at);
-      if (Number.isNaN(code)) throw new Fault(from, t.phrase('jsonQuoteMissing'));
+      if (Number.isNaN(code)) throw new ParseError(from, t.phrase('jsonQuoteMissing'));
       if (code === 0x22) {
         this.#at = at + 1;
         return isPlain ? this.#text.slice(from + 1, at) : (JSON.parse(this.#text.slice(from, this.#at)) as string);
       }
-      if (code === 0x0a || code === 0x0d) throw new Fault(from, t.phrase('jsonLineBreak'));
-      if (code < 0x20) throw new Fault(at, t.phrase('jsonControlCharacter'));
+      if (code === 0x0a || code === 0x0d) throw new ParseError(from, t.phrase('jsonLineBreak'));
+      if (code < 0x20) throw new ParseError(at, t.phrase('jsonControlCharacter'));
       if (code !== 0x5c) continue;
       isPlain = false;
       at = this.#escape(at) - 1;
@@ -216,7 +216,7 @@ class Reader {
   /** Returns the offset after the escape sequence. */
   #escape(at: number): number {
     ESCAPE.lastIndex = at;
-    if (!ESCAPE.test(this.#text)) throw new Fault(at, t.phrase('jsonUnknownEscape'));
+    if (!ESCAPE.test(this.#text)) throw new ParseError(at, t.phrase('jsonUnknownEscape'));
     return ESCAPE.lastIndex;
   }
 
@@ -227,7 +227,7 @@ class Reader {
     if (word === 'true' || word === 'false') return { kind: 'boolean', flag: word === 'true', from, to: this.#at };
     if (word === 'null') return { kind: 'null', from, to: this.#at };
     if (to > from && to === this.#at) return { kind: 'number', value: Number(word), from, to };
-    throw new Fault(from, this.#noValue(from, word));
+    throw new ParseError(from, this.#noValue(from, word));
   }
 
   #noValue(from: number, word: string): Phrase {

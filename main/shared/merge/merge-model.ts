@@ -4,8 +4,8 @@
  */
 import { cellOf, decide, DELETED, type Cell, type Decision } from './decision.ts';
 import { buildJson, decisionsIn, mergeJson, type Tree } from './json-merge.ts';
-import { withNumbersOf } from './number-spelling.ts';
-import { spell } from './spelling.ts';
+import { withNumbersOf } from './number-notation.ts';
+import { serializeLike } from './json-style.ts';
 import { buildText, mergeText, type Passage } from './text-merge.ts';
 import type { Column, MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
@@ -44,7 +44,7 @@ export function modelOf<C extends Column>(
 }
 
 /** True if no decision needs the user. */
-export function mergesByItself({ decisions }: Pick<MergeModel, 'decisions'>): boolean {
+export function isFullyAutomatic({ decisions }: Pick<MergeModel, 'decisions'>): boolean {
   return decisions.every(({ verdict }) => verdict.state === 'auto');
 }
 
@@ -58,7 +58,7 @@ export function textOf(
   if (built.is !== 'value') return undefined;
   const siblings = columns.filter((column) => !column.deleted).map(({ value }) => value);
   const before = base === undefined || base.deleted ? [] : [base.value];
-  return withNumbersOf(spell(built.value, [...siblings, ...before]), {
+  return withNumbersOf(serializeLike(built.value, [...siblings, ...before]), {
     siblings,
     base: before[0],
     typed: typedIn(body.tree, cellFor),

@@ -36,7 +36,7 @@ export interface MergeInput<C extends Column = Column> {
 }
 
 /** Versions with equal content, in dot order. */
-export type Alike<V extends Version> = readonly [V, ...V[]];
+export type EqualVersions<V extends Version> = readonly [V, ...V[]];
 
 /** Orders by actor, then numerically by counter: `a:9` before `a:10`. */
 export function compareDots(a: string, b: string): number {
@@ -55,7 +55,7 @@ export function kindOf(versions: readonly Version[]): MergeKind {
   return isJson && living.length > 0 ? 'json' : 'text';
 }
 
-export function alike<V extends Version>(versions: readonly V[], kind: MergeKind): readonly Alike<V>[] {
+export function groupEqual<V extends Version>(versions: readonly V[], kind: MergeKind): readonly EqualVersions<V>[] {
   const groups = new Map<string, [V, ...V[]]>();
   for (const version of versions.toSorted((a, b) => compareDots(a.dot, b.dot))) {
     const identity = identityOf(version, kind);
@@ -71,7 +71,7 @@ export function alike<V extends Version>(versions: readonly V[], kind: MergeKind
  * the group, two releases merged the same versions concurrently with different formatting; every member then picks the
  * first, so that they converge.
  */
-export function speltIn<V extends Version>(group: Alike<V>, base: Version | undefined): V {
+export function representativeOf<V extends Version>(group: EqualVersions<V>, base: Version | undefined): V {
   const [first] = group;
   return group.some(({ dot }) => dot === base?.dot)
     ? first

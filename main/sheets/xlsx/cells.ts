@@ -1,5 +1,5 @@
 /** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
-import { unguarded } from '../guard.ts';
+import { unescapeFormula } from '../formula-escape.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
 import { columnAt, columnLetters } from '../sheet.ts';
 import { fromIso, fromSerial } from './dates.ts';
@@ -89,14 +89,14 @@ export class CellReader implements XmlVisitor {
 
   #value(type: string, stored: string, format: NumberFormat): Cell {
     const inline = this.#inline.take();
-    if (inline !== '') return unguarded(inline);
+    if (inline !== '') return unescapeFormula(inline);
     if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined)
-      return unguarded(decodeText(this.#stored));
+      return unescapeFormula(decodeText(this.#stored));
     if (stored === '') return this.#formula === undefined ? null : NOT_CALCULATED;
     const timeFormat = format?.kind === 'code' ? undefined : format;
     switch (type) {
       case 's':
-        return unguarded(this.#sharedString(stored));
+        return unescapeFormula(this.#sharedString(stored));
       case 'b':
         return isTrue(stored);
       case 'd':

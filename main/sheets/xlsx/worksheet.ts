@@ -1,7 +1,7 @@
 /** One worksheet as a table of the rows and columns that have a value. Its declared dimension is ignored. */
 import { ApiError } from '../../contract/api-error.ts';
-import { isEmpty, spell, type Cell } from '../../shared/fields/cell.ts';
-import { ROWS_TOLD_MAX, type Sheet } from '../sheet.ts';
+import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
+import { REPORTED_ROWS_MAX, type Sheet } from '../sheet.ts';
 import { CellReader, positionOf, referenceOf, type CellContext, type Position, type WorksheetCell } from './cells.ts';
 import { damaged, relationshipId, type Package } from './package.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -26,7 +26,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
     if (
       cell.formula !== undefined &&
       LINK_FORMULA.test(cell.formula) &&
-      !cell.formula.includes(`("${spell(cell.value)}"`)
+      !cell.formula.includes(`("${cellToText(cell.value)}"`)
     )
       report(links, referenceOf(cell));
   });
@@ -37,7 +37,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
       if (ref === undefined) return;
       if (name === 'mergeCell') merges.push(ref);
       const address = name === 'hyperlink' ? relationships.get(relationshipId(attributes))?.target : undefined;
-      if (address !== undefined && bareAddress(address) !== bareAddress(spell(grid.valueAt(positionOf(ref)))))
+      if (address !== undefined && bareAddress(address) !== bareAddress(cellToText(grid.valueAt(positionOf(ref)))))
         report(links, ref);
     },
     close: (name, text, parent) => cells.close(name, text, parent),
@@ -57,7 +57,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
 }
 
 function report(references: Set<string>, reference: string): void {
-  if (references.size < ROWS_TOLD_MAX) references.add(reference);
+  if (references.size < REPORTED_ROWS_MAX) references.add(reference);
 }
 
 /** Spreadsheets add a scheme and a slash when they turn typed text into a link. */

@@ -2,10 +2,10 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { ApiError } from '../../contract/api-error.ts';
-import { givingWay } from '../../engine/backoff.ts';
+import { createYielder } from '../../engine/backoff.ts';
 import { inChunks } from '../chunks.ts';
-import { guardedInWorkbook } from '../guard.ts';
-import { CalendarDate, spell, type Cell } from '../../shared/fields/cell.ts';
+import { escapeInWorkbook } from '../formula-escape.ts';
+import { CalendarDate, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { columnLetters, type Rows } from '../sheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
 
@@ -104,7 +104,7 @@ function relationships(targets: Readonly<Record<string, string>>): string {
 
 /** Checks that each text fits into a cell. @returns The range of the table, such as `A1:C20`. */
 async function checkedRange(rows: Rows): Promise<string> {
-  const giveWay = givingWay();
+  const giveWay = createYielder();
   let height = 0;
   let width = 1;
   for (const row of rows) {
@@ -112,7 +112,7 @@ async function checkedRange(rows: Rows): Promise<string> {
     height += 1;
     width = Math.max(width, row.length);
     for (const cell of row) {
-      const chars = typeof cell === 'string' ? guardedInWorkbook(cell).length : 0;
+      const chars = typeof cell === 'string' ? escapeInWorkbook(cell).length : 0;
       if (chars > CELL_CHARS_MAX)
         throw new ApiError(
           'VALUE_TOO_LARGE',
@@ -140,7 +140,7 @@ function cellXml(cell: NonNullable<Cell>, reference: string): string {
     return `<c r="${reference}" s="${DATE_STYLE}"><v>${(Date.parse(`${cell.iso}T00:00:00Z`) - SERIAL_ZERO_MS) / DAY_MS}</v></c>`;
   }
   if (cell === '') return `<c r="${reference}" s="${TEXT_STYLE}"/>`;
-  const text = guardedInWorkbook(spell(cell));
+  const text = escapeInWorkbook(cellToText(cell));
   const space = /\s/.test(text) ? ' xml:space="preserve"' : '';
   return `<c r="${reference}" s="${TEXT_STYLE}" t="inlineStr"><is><t${space}>${escaped(text)}</t></is></c>`;
 }

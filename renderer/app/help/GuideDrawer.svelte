@@ -6,7 +6,7 @@
   import { draw, type DrawParts } from '../../features/notes/draw.ts';
   import { piecesOf } from '../../features/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { CONTENTS, pageOf, pagesByName, titled } from './guide-pages.ts';
+  import { CONTENTS, pageOf, pagesByName, splitTitle } from './guide-pages.ts';
   import { languageTag } from '../../../main/shared/i18n/translator.ts';
   import { t } from './messages.ts';
 
@@ -15,10 +15,10 @@
     import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
   );
   let name = $state(CONTENTS);
-  const page = $derived(titled(pages.get(name) ?? ''));
+  const page = $derived(splitTitle(pages.get(name) ?? ''));
 
   /** The guide tells readers to drop files, so the drawer must not block a drop. */
-  $effect(() => app.overlays.giveWay());
+  $effect(() => app.overlays.allowFileDrop());
 
   const link: DrawParts['link'] = (element, { target }) => {
     const to = pageOf(target);

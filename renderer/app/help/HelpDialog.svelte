@@ -12,7 +12,7 @@
     rows,
   }: ShortcutGroup): readonly { readonly words: string; readonly ways: readonly (readonly string[])[] }[] {
     const ways = new Map<string, (readonly string[])[]>();
-    for (const { words, keys } of rows) ways.set(words, [...(ways.get(words) ?? []), keys]);
+    for (const { description: words, keys } of rows) ways.set(words, [...(ways.get(words) ?? []), keys]);
     return [...ways].map(([words, all]) => ({ words, ways: all }));
   }
 </script>

@@ -16,7 +16,7 @@ export function pagesByName(files: Readonly<Record<string, string>>): ReadonlyMa
 }
 
 /** Splits off the heading. Screenshots are dropped, since the reader is looking at the window itself. */
-export function titled(text: string): { readonly title: string; readonly body: string } {
+export function splitTitle(text: string): { readonly title: string; readonly body: string } {
   const [first = '', ...lines] = text.split('\n');
   return { title: first.replace(/^# /, ''), body: lines.filter((line) => !line.startsWith('![')).join('\n') };
 }

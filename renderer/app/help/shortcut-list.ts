@@ -9,7 +9,7 @@ import { t } from './messages.ts';
 export interface Shortcut {
   /** `Mod` is Ctrl, or ⌘ on a Mac. */
   readonly keys: readonly string[];
-  readonly words: string;
+  readonly description: string;
   /** The id of the equivalent palette command. Absent if the shortcut depends on the cursor or the selection. */
   readonly command?: string;
 }
@@ -21,7 +21,7 @@ export interface ShortcutGroup {
 
 const row = (keys: string, words: string, command?: string): Shortcut => ({
   keys: keys.split(' '),
-  words,
+  description: words,
   ...(command === undefined ? {} : { command }),
 });
 

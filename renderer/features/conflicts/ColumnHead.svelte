@@ -4,15 +4,15 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import { exactTime } from '../../ui/time.ts';
-  import { momentWords } from '../../client/timestamps.ts';
+  import { formatTimestamp } from '../../client/timestamps.ts';
   import { clockEvidence } from './model/clock-evidence.ts';
   import type { Column } from './model/siblings.ts';
   import { isOwn } from './model/column-names.ts';
-  import { devicesWords, writerShort, writerWords } from '../../client/writer.ts';
+  import { devicesText, writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
-  import { clockWords, isOff, ownClockWords } from './words.ts';
+  import { clockEvidenceText, isClockOff, clockOffsetText } from './labels.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -28,7 +28,7 @@
   const merge = getMerge();
 
   const first = $derived(column.authors[0]);
-  const device = $derived(devicesWords(column.authors));
+  const device = $derived(devicesText(column.authors));
   const isMine = $derived(number > 0 && isOwn(column, app.status?.memberId ?? ''));
   const name = $derived(merge.names[number] ?? '');
   /** "Take all" is only useful with several decisions. */
@@ -42,10 +42,10 @@
   );
   const about = (memberId: string): MemberInfo | undefined =>
     app.members.find((member) => member.memberId === memberId);
-  const ownClock = $derived(ownClockWords(about(first.memberId)));
+  const ownClock = $derived(clockOffsetText(about(first.memberId)));
   const title = $derived(
     column.authors
-      .map((author) => `${writerWords(author)}, ${exactTime(author.at)}, ${ownClockWords(about(author.memberId))}`)
+      .map((author) => `${writerText(author)}, ${exactTime(author.at)}, ${clockOffsetText(about(author.memberId))}`)
       .join('\n'),
   );
 </script>
@@ -64,13 +64,13 @@
     </span>
     {#if device !== ''}<span class="device">{device}</span>{/if}
     <span class="when">
-      <time datetime={first.at}>{momentWords(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
+      <time datetime={first.at}>{formatTimestamp(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
           · {t('alikeCount', { count: column.authors.length })}
         </span>{/if}
     </span>
-    {#if clock !== undefined || isOff(about(first.memberId))}
+    {#if clock !== undefined || isClockOff(about(first.memberId))}
       <span class="clock" data-testid="merge-clock">
-        <ClockAlert size={12} aria-hidden="true" />{clock === undefined ? ownClock : clockWords(clock)}
+        <ClockAlert size={12} aria-hidden="true" />{clock === undefined ? ownClock : clockEvidenceText(clock)}
       </span>
     {/if}
     {#if canTakeAll}

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the author of each version, for layouts without column headers. */
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import ColumnHead from './ColumnHead.svelte';
   import { t } from './messages.ts';
 

@@ -6,11 +6,11 @@
   import Badge from '../../ui/Badge.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
-  import { writersShort, writerShort, writerWords } from '../../client/writer.ts';
+  import { writersShort, writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { isSafe, type Inbox } from './inbox.svelte.ts';
+  import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import { getMergingNow } from './merging.svelte.ts';
+  import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -20,16 +20,16 @@
   }
   let { row, index, inbox }: Props = $props();
   const app = getApp();
-  const mergingNow = getMergingNow();
+  const mergingNow = getMergePresence();
 
-  const look = $derived(inbox.at(row));
+  const look = $derived(inbox.cachedSummary(row));
   const known = $derived(typeof look === 'object' ? look : null);
-  const safe = $derived(isSafe(look));
-  const merging = $derived(mergingNow.by(row).map((member) => app.writerOf(member)));
+  const safe = $derived(isAutoMergeable(look));
+  const merging = $derived(mergingNow.membersMerging(row).map((member) => app.writerOf(member)));
 
   $effect(() => {
     const seen = row;
-    untrack(() => void inbox.look(seen));
+    untrack(() => void inbox.fetchSummary(seen));
   });
 </script>
 
@@ -48,10 +48,10 @@
     </span>
   </span>
   <span class="what">
-    {#if known !== null && known.asked.length > 0}<span class="asked" data-testid="conflict-asked">
-        {visibleText(known.asked.join(' · '))}
+    {#if known !== null && known.questionTexts.length > 0}<span class="asked" data-testid="conflict-asked">
+        {visibleText(known.questionTexts.join(' · '))}
       </span>{/if}
-    <span class="who" title={known?.authorsFull ?? writerWords(app.writerOf(row.writtenBy))}>
+    <span class="who" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
       {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
           count: row.siblings,
         })}{/if}

@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import { Virtualizer } from 'virtua/svelte';
   import type { ConflictRow } from '../../../main/contract/index.ts';
-  import { rowId } from './model/look.ts';
+  import { rowId } from './model/conflict-summary.ts';
   import type { Inbox } from './inbox.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { messageOf } from '../../client/client.ts';

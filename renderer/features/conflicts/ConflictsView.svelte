@@ -7,14 +7,14 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Bulk } from './bulk.svelte.ts';
+  import { Bulk } from './bulk-merge.svelte.ts';
   import { Inbox } from './inbox.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import ConflictRows from './ConflictRows.svelte';
-  import MergedLately from './MergedLately.svelte';
-  import SafeDialog from './SafeDialog.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import MergedLately from './RecentAutoMerges.svelte';
+  import SafeDialog from './BulkMergeDialog.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -28,7 +28,7 @@
 
   function applyAllSafe(): void {
     bulk = new Bulk(inbox);
-    void bulk.look();
+    void bulk.scan();
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -82,7 +82,7 @@
     <Unanswered
       waiting={t('listLoading')}
       title={t('listFailed')}
-      trouble={app.troubles.conflicts ?? null}
+      trouble={app.errors.conflicts ?? null}
       onRetry={() => void app.refreshConflicts()}
     />
   {:else if count === 0}

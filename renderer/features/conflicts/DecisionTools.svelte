@@ -2,8 +2,8 @@
   /** A decision's status text and extra choices: sum, keep both, leave out, reset. */
   import { Combine, Minus, RotateCcw, Sigma } from '@lucide/svelte';
   import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
-  import { getMerge } from './conflicts.svelte.ts';
-  import { choiceWords, sumWords, verdictWords } from './words.ts';
+  import { getMerge } from './merge.svelte.ts';
+  import { choiceText, sumText, verdictText } from './labels.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -27,8 +27,8 @@
 
 <p class="why">
   {choice === undefined
-    ? verdictWords(decision.verdict, columns, merge.ownColumn)
-    : choiceWords(choice, columns, merge.names)}
+    ? verdictText(decision.verdict, columns, merge.ownColumn)
+    : choiceText(choice, columns, merge.names)}
 </p>
 {#if merge.phase === 'merging'}
   <div class="tools">
@@ -40,7 +40,7 @@
         aria-pressed={choice?.take === 'sum'}
         onclick={() => merge.choose(decision.id, { take: 'sum' })}
       >
-        <Sigma aria-hidden="true" />{sumWords(decision)}
+        <Sigma aria-hidden="true" />{sumText(decision)}
       </button>
     {/if}
     {#if both}

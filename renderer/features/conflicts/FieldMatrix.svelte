@@ -4,7 +4,7 @@
    * are sticky. On narrow screens each row becomes a card.
    */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import ColumnHead from './ColumnHead.svelte';
   import ColumnLegend from './ColumnLegend.svelte';
   import MatrixRow from './MatrixRow.svelte';
@@ -20,7 +20,7 @@
   const FACES_MAX = 2;
   const model = $derived(merge.model);
   const roomy = $derived((model?.columns.length ?? 0) <= FACES_MAX);
-  const crowded = $derived((model?.columns.length ?? 0) > Math.min(FEW, merge.room));
+  const crowded = $derived((model?.columns.length ?? 0) > Math.min(FEW, merge.fittingColumns));
 </script>
 
 {#if model !== null}

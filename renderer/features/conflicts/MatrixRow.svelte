@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
   import ResultEdit from './ResultEdit.svelte';
   import StateMark from './StateMark.svelte';

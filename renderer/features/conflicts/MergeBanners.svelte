@@ -3,16 +3,16 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import { UsersRound } from '@lucide/svelte';
-  import { writersWords } from '../../client/writer.ts';
+  import { writersText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { getMerge } from './conflicts.svelte.ts';
-  import { getMergingNow } from './merging.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
+  import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
-  const mergingNow = getMergingNow();
+  const mergingNow = getMergePresence();
   const merge = getMerge();
-  const others = $derived(mergingNow.by(merge.name));
+  const others = $derived(mergingNow.membersMerging(merge.name));
   const resolved = $derived(merge.newer !== null && merge.newer.siblings.length < 2);
 </script>
 
@@ -22,15 +22,15 @@
 {#if others.length > 0 && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-others">
     {#snippet icon()}<UsersRound />{/snippet}
-    {t('othersMerging', { names: writersWords(others.map((member) => app.writerOf(member))), count: others.length })}
+    {t('othersMerging', { names: writersText(others.map((member) => app.writerOf(member))), count: others.length })}
   </Banner>
 {/if}
-{#if merge.newer !== null && merge.phase === 'merging' && !merge.newerKept}
+{#if merge.newer !== null && merge.phase === 'merging' && !merge.isNewerDismissed}
   <Banner tone="conflict" testid="merge-newer">
     {t(resolved ? 'resolvedElsewhere' : 'changedElsewhere')}
     {#snippet actions()}
       <Button data-testid="merge-load-newer" onclick={() => merge.loadNewer()}>{t('loadNewer')}</Button>
-      <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.newerKept = true)}>
+      <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.isNewerDismissed = true)}>
         {t('ignoreNewer')}
       </Button>
     {/snippet}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import ColumnLegend from './ColumnLegend.svelte';
   import FieldMatrix from './FieldMatrix.svelte';
   import TextCards from './TextCards.svelte';

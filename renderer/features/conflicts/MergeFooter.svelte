@@ -3,7 +3,7 @@
   import { ArrowDown, Check, Sparkles, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -46,7 +46,7 @@
   </span>
   <span class="space"></span>
   {#if overruled}
-    <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.applySafe()}>
+    <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.resetToAutomatic()}>
       <Sparkles aria-hidden="true" /><span class="label">{t('resetAllToAuto')}</span>
     </Button>
   {/if}

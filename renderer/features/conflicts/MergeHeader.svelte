@@ -4,9 +4,9 @@
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { writerShort, writersShort, writersWords } from '../../client/writer.ts';
+  import { writerShort, writersShort, writersText } from '../../client/writer.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -50,7 +50,7 @@
     {/if}
   </div>
   {#if model !== null && merge.phase !== 'calm'}
-    <p class="people" data-testid="merge-people" title={writersWords(authors, 5)}>
+    <p class="people" data-testid="merge-people" title={writersText(authors, 5)}>
       <span class="faces" aria-hidden="true">
         {#each names.slice(0, 5) as name (name)}<Avatar {name} size="small" />{/each}
       </span>

@@ -3,10 +3,10 @@
   import { UNDECIDED } from './model/outcome.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
-  import BytesShown from './BytesShown.svelte';
+  import BytesShown from './BinaryPreview.svelte';
 
   import { columnByDot, type Column } from './model/siblings.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
 
   const merge = getMerge();

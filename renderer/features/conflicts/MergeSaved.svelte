@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';
 

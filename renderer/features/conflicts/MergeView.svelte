@@ -5,16 +5,16 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Merge, setMerge } from './conflicts.svelte.ts';
-  import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeMoves } from './merge-keys.ts';
+  import { Merge, setMerge } from './merge.svelte.ts';
+  import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
   import MergeBanners from './MergeBanners.svelte';
   import MergeBody from './MergeBody.svelte';
   import MergeFooter from './MergeFooter.svelte';
   import MergeHeader from './MergeHeader.svelte';
   import MergePreview from './MergePreview.svelte';
   import MergeSaved from './MergeSaved.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
-  import { getMergingNow } from './merging.svelte.ts';
+  import Unanswered from '../../context/LoadingState.svelte';
+  import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,7 +23,7 @@
   }
   let { bucket, key }: Props = $props();
   const app = getApp();
-  const mergingNow = getMergingNow();
+  const mergingNow = getMergePresence();
 
   const merge = untrack(
     () =>
@@ -45,7 +45,7 @@
   const VERSION_PX = 108;
   let width = $state(0);
   $effect(() => {
-    if (width > 0) merge.room = Math.max(1, Math.floor((width - BESIDE_PX) / VERSION_PX) - 1);
+    if (width > 0) merge.fittingColumns = Math.max(1, Math.floor((width - BESIDE_PX) / VERSION_PX) - 1);
   });
 
   const rows = $derived(app.conflicts?.conflicts ?? []);
@@ -65,7 +65,7 @@
 
   /** Teammates see that this key is being merged until the merge is saved. */
   const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
-  $effect(() => (merges ? mergingNow.say({ bucket, key }) : undefined));
+  $effect(() => (merges ? mergingNow.announce({ bucket, key }) : undefined));
 
   /** Loads the merge and focuses the first open decision, unless something else has the focus. */
   async function begin(): Promise<void> {
@@ -91,13 +91,13 @@
     focusPlace(root, id);
   }
 
-  const moves: MergeMoves = {
+  const moves: MergeNavigation = {
     leave,
     next,
     focus: (id) => void focus(id),
     beside: (id, by) => focusBeside(root, id, by),
     edit: (id) => editResult(root, id),
-    isCovered: (event) => app.layers.cover(event),
+    isCovered: (event) => app.layers.wasCovered(event),
   };
   const onkeydown = mergeKeys(merge, moves);
 
@@ -115,7 +115,7 @@
         label: t('resetAllToAuto'),
         detail: t('commandGroup'),
         can: () => merge.phase === 'merging',
-        run: () => merge.applySafe(),
+        run: () => merge.resetToAutomatic(),
       },
       {
         id: 'merge-question',

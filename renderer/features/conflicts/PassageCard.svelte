@@ -1,7 +1,7 @@
 <script lang="ts">
   /** One passage of a text: its variants side by side, with the editable result below. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
   import ResultEdit from './ResultEdit.svelte';
   import StateMark from './StateMark.svelte';

@@ -3,10 +3,10 @@
   import { Pencil } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { editText, isPlain, type Choice } from './model/resolution.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { editText, isEditedAsText, type Choice } from './model/resolution.ts';
+  import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../text/edited-text.svelte.ts';
-  import { turningOf } from '../../ui/turning.ts';
+  import { undoCommandOf } from '../../ui/undo-command.ts';
   import ValueText from './ValueText.svelte';
   import { t } from './messages.ts';
 
@@ -53,7 +53,7 @@
 
   /** Handles undo and redo for this field only. */
   function onUndoRedo(event: KeyboardEvent | InputEvent): void {
-    const way = turningOf(event);
+    const way = undoCommandOf(event);
     if (way === undefined) return;
     event.preventDefault();
     adoptChoice();
@@ -70,7 +70,7 @@
     {rows}
     value={text}
     spellcheck="false"
-    aria-label={t(isPlain(decision) ? 'resultOf' : 'resultOfAsJson', { label: decision.label })}
+    aria-label={t(isEditedAsText(decision) ? 'resultOf' : 'resultOfAsJson', { label: decision.label })}
     aria-invalid={invalid}
     aria-describedby={invalid ? id : undefined}
     data-testid="result-edit"

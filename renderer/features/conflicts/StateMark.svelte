@@ -2,11 +2,11 @@
   /** A badge for the state of a decision. */
   import { CircleAlert, CircleHelp, Hand, Sparkles } from '@lucide/svelte';
   import Badge from '../../ui/Badge.svelte';
-  import type { Mark } from './conflicts.svelte.ts';
+  import type { DecisionState } from './merge.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
-    mark: Mark;
+    mark: DecisionState;
   }
   let { mark }: Props = $props();
 

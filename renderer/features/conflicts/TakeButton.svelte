@@ -4,8 +4,8 @@
   import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
   import { sameCell } from '../../../main/shared/merge/decision.ts';
   import { dotAt } from './model/outcome.ts';
-  import { getMerge } from './conflicts.svelte.ts';
-  import BytesShown from './BytesShown.svelte';
+  import { getMerge } from './merge.svelte.ts';
+  import BytesShown from './BinaryPreview.svelte';
   import ValueText from './ValueText.svelte';
   import { t } from './messages.ts';
 

@@ -3,7 +3,7 @@
   import type { Cell } from '../../../main/shared/merge/decision.ts';
   import { wordDiff, type Part } from '../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
-  import { showCell } from './words.ts';
+  import { showCell } from './labels.ts';
   import { t } from './messages.ts';
 
   interface Props {

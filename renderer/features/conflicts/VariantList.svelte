@@ -2,7 +2,7 @@
   /** The distinct variants of a decision, each labelled with the versions that contain it. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { variantsOf, type Variant } from './model/variants.ts';
-  import { getMerge } from './conflicts.svelte.ts';
+  import { getMerge } from './merge.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
   import TakeButton from './TakeButton.svelte';
   import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 /** The paged list of keys in conflict. Summaries are fetched on demand, a few at a time, and cached. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/contract/index.ts';
-import { lookAt, rowId, type Look } from './model/look.ts';
+import { summarizeConflict, rowId, type ConflictSummary } from './model/conflict-summary.ts';
 import type { WriteApi } from './model/saving.ts';
 
 export interface InboxPorts {
@@ -12,13 +12,13 @@ export interface InboxPorts {
 }
 
 const AT_ONCE_MAX = 4;
-const LOOKS_MAX = 1_000;
+const SUMMARIES_MAX = 1_000;
 
 export class Inbox {
   readonly #ports: InboxPorts;
   readonly #unsubscribe: () => void;
-  readonly #looks = new SvelteMap<string, Look | 'unknown'>();
-  readonly #pending = new Map<string, Promise<Look | 'unknown'>>();
+  readonly #summaries = new SvelteMap<string, ConflictSummary | 'unknown'>();
+  readonly #pending = new Map<string, Promise<ConflictSummary | 'unknown'>>();
   readonly #queue: (() => Promise<void>)[] = [];
   #running = 0;
   /** The rows after the first page, and the cursor of the next page. */
@@ -35,7 +35,7 @@ export class Inbox {
   });
   readonly next = $derived.by(() => (this.#more === null ? this.#ports.first()?.next : this.#more.next));
   /** The number of summarized rows that can be merged without a decision. */
-  readonly safeCount = $derived(this.rows.filter((row) => isSafe(this.#looks.get(rowId(row)))).length);
+  readonly safeCount = $derived(this.rows.filter((row) => isAutoMergeable(this.#summaries.get(rowId(row)))).length);
 
   constructor(ports: InboxPorts) {
     this.#ports = ports;
@@ -54,18 +54,18 @@ export class Inbox {
   }
 
   /** The cached summary; `undefined` if it has not been fetched. */
-  at(row: ConflictRow): Look | 'unknown' | undefined {
-    return this.#looks.get(rowId(row));
+  cachedSummary(row: ConflictRow): ConflictSummary | 'unknown' | undefined {
+    return this.#summaries.get(rowId(row));
   }
 
   /** Fetches the summary of a row. Resolves to `unknown` if the read fails. */
-  look(row: ConflictRow): Promise<Look | 'unknown'> {
+  fetchSummary(row: ConflictRow): Promise<ConflictSummary | 'unknown'> {
     const id = rowId(row);
-    const known = this.#looks.get(id);
+    const known = this.#summaries.get(id);
     if (typeof known === 'object') return Promise.resolve(known);
     const pending = this.#pending.get(id);
     if (pending !== undefined) return pending;
-    const looking = new Promise<Look | 'unknown'>((resolve) => {
+    const looking = new Promise<ConflictSummary | 'unknown'>((resolve) => {
       this.#queue.push(async () => {
         const look = await this.#read(row);
         this.#remember(id, look);
@@ -79,7 +79,7 @@ export class Inbox {
 
   /** Drops the cached summary. Call it after writing to the key. */
   forget(row: ConflictRow): void {
-    this.#looks.delete(rowId(row));
+    this.#summaries.delete(rowId(row));
   }
 
   async loadMore(): Promise<void> {
@@ -94,15 +94,15 @@ export class Inbox {
     }
   }
 
-  async #read(row: ConflictRow): Promise<Look | 'unknown'> {
+  async #read(row: ConflictRow): Promise<ConflictSummary | 'unknown'> {
     const read = await this.#ports.api.get({ bucket: row.bucket, key: row.key }).catch(() => null);
-    return read === null ? 'unknown' : lookAt(row, read);
+    return read === null ? 'unknown' : summarizeConflict(row, read);
   }
 
-  #remember(id: string, look: Look | 'unknown'): void {
-    const tooMany = Math.max(0, this.#looks.size - LOOKS_MAX + 1);
-    for (const old of [...this.#looks.keys()].slice(0, tooMany)) this.#looks.delete(old);
-    this.#looks.set(id, look);
+  #remember(id: string, look: ConflictSummary | 'unknown'): void {
+    const tooMany = Math.max(0, this.#summaries.size - SUMMARIES_MAX + 1);
+    for (const old of [...this.#summaries.keys()].slice(0, tooMany)) this.#summaries.delete(old);
+    this.#summaries.set(id, look);
     this.#pending.delete(id);
   }
 
@@ -123,7 +123,7 @@ export class Inbox {
   }
 }
 
-export function isSafe(look: Look | 'unknown' | undefined): look is Look {
+export function isAutoMergeable(look: ConflictSummary | 'unknown' | undefined): look is ConflictSummary {
   return typeof look === 'object' && look.plan !== null && look.read.siblings.length > 1;
 }
 

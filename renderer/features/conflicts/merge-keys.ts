@@ -3,10 +3,10 @@ import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
 import type { MergeModel } from './model/merge-model.ts';
 import { dotAt } from './model/outcome.ts';
 import type { Choice } from './model/resolution.ts';
-import type { Merge } from './conflicts.svelte.ts';
+import type { Merge } from './merge.svelte.ts';
 import { isTyping } from '../../ui/layers.ts';
 
-export interface MergeMoves {
+export interface MergeNavigation {
   readonly leave: () => void;
   /** Opens the next or previous conflict. */
   readonly next: (step: 1 | -1) => void;
@@ -20,8 +20,8 @@ export interface MergeMoves {
 /** Two digits typed within this time form one number. */
 const DIGITS_MS = 900;
 
-export function mergeKeys(merge: Merge, moves: MergeMoves): (event: KeyboardEvent) => void {
-  const numbers = new Numbers();
+export function mergeKeys(merge: Merge, moves: MergeNavigation): (event: KeyboardEvent) => void {
+  const numbers = new DigitReader();
   return (event) => {
     if (event.defaultPrevented || moves.isCovered(event)) return;
     if ((event.ctrlKey || event.metaKey) && event.key === 'Enter') void merge.save();
@@ -40,7 +40,7 @@ function takesAll({ code, shiftKey }: KeyboardEvent, merge: Merge): boolean {
 }
 
 /** Reads two-digit version numbers: `1` chooses version 1, and a following `2` corrects the choice to 12. */
-export class Numbers {
+export class DigitReader {
   #before = 0;
   #untilMs = 0;
 
@@ -54,12 +54,12 @@ export class Numbers {
 }
 
 /** Esc leaves the text field if one has the focus, or else the screen. The draft is kept. */
-function escape(event: KeyboardEvent, moves: MergeMoves): void {
+function escape(event: KeyboardEvent, moves: MergeNavigation): void {
   if (event.target instanceof HTMLElement && isTyping(event)) event.target.blur();
   else moves.leave();
 }
 
-function plainKey(event: KeyboardEvent, merge: Merge, moves: MergeMoves, numbers: Numbers): boolean {
+function plainKey(event: KeyboardEvent, merge: Merge, moves: MergeNavigation, numbers: DigitReader): boolean {
   switch (event.key) {
     case 'j':
     case 'ArrowDown':
@@ -81,7 +81,7 @@ function plainKey(event: KeyboardEvent, merge: Merge, moves: MergeMoves, numbers
       merge.switchLayout();
       return true;
     case 'a':
-      merge.applySafe();
+      merge.resetToAutomatic();
       return true;
     case 'u':
       if (merge.phase === 'saved') void merge.undoSave();
@@ -92,7 +92,7 @@ function plainKey(event: KeyboardEvent, merge: Merge, moves: MergeMoves, numbers
   }
 }
 
-function atDecision(event: KeyboardEvent, merge: Merge, moves: MergeMoves, numbers: Numbers): boolean {
+function atDecision(event: KeyboardEvent, merge: Merge, moves: MergeNavigation, numbers: DigitReader): boolean {
   const { model, focused } = merge;
   const decision = model?.decisions.find(({ id }) => id === focused);
   if (model === null || decision === undefined) return false;
@@ -108,7 +108,7 @@ function atDecision(event: KeyboardEvent, merge: Merge, moves: MergeMoves, numbe
 interface Place {
   readonly model: MergeModel;
   readonly decision: Decision;
-  readonly numbers: Numbers;
+  readonly numbers: DigitReader;
 }
 
 function answer(event: KeyboardEvent, merge: Merge, place: Place): boolean {
@@ -142,7 +142,7 @@ function lettered(key: string, decision: Decision): Choice | undefined {
   }
 }
 
-function step({ model, focused }: Merge, moves: MergeMoves, by: 1 | -1): boolean {
+function step({ model, focused }: Merge, moves: MergeNavigation, by: 1 | -1): boolean {
   const ids = model?.decisions.map(({ id }) => id) ?? [];
   const next = ids[Math.max(0, Math.min(ids.length - 1, ids.indexOf(focused ?? '') + by))];
   if (next !== undefined) moves.focus(next);
@@ -150,7 +150,7 @@ function step({ model, focused }: Merge, moves: MergeMoves, by: 1 | -1): boolean
 }
 
 /** Focuses the next open decision, wrapping around at the end. */
-export function nextOpen(merge: Merge, moves: Pick<MergeMoves, 'focus'>): boolean {
+export function nextOpen(merge: Merge, moves: Pick<MergeNavigation, 'focus'>): boolean {
   const decisions = merge.model?.decisions ?? [];
   const at = decisions.findIndex(({ id }) => id === merge.focused);
   const around = [...decisions.slice(at + 1), ...decisions.slice(0, at + 1)];

@@ -6,8 +6,8 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { spanWords } from '../../ui/time.ts';
-  import { copyRows, copySummary, stateWords, summaryWords, type CopyRow } from './copy-rows.ts';
+  import { formatDuration } from '../../ui/time.ts';
+  import { copyRows, copySummary, stateText, summaryText, type CopyRow } from './copy-rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { CopiesLookup } from './copies-lookup.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -38,7 +38,7 @@
   function about(row: CopyRow): string {
     const away =
       row.liveness === 'down' && row.lastHeardMs !== null
-        ? t('offlineFor', { span: spanWords(row.lastHeardMs) })
+        ? t('offlineFor', { span: formatDuration(row.lastHeardMs) })
         : row.liveness === 'suspect'
           ? t('suspect')
           : '';
@@ -65,7 +65,7 @@
   <p class="quiet" role="alert" data-testid="copies-error">{t('lookupFailed', { error: lookup.error ?? '' })}</p>
   <Button onclick={() => void lookup.refresh()}>{t('retry')}</Button>
 {:else}
-  <p class="sum" data-testid="copies-summary">{summaryWords(copySummary(rows))}</p>
+  <p class="sum" data-testid="copies-summary">{summaryText(copySummary(rows))}</p>
   {#if lookup.error !== null}<p class="quiet" role="status">{t('lookupStale', { error: lookup.error })}</p>{/if}
   <ul>
     {#each rows as row (row.member)}
@@ -77,7 +77,7 @@
             {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about">{about(row)}</span>{/if}
           </p>
           <p class={['state', row.state]}>
-            <Icon size={14} aria-hidden="true" /><span>{stateWords(row, nameOf)}</span>
+            <Icon size={14} aria-hidden="true" /><span>{stateText(row, nameOf)}</span>
           </p>
         </div>
       </li>

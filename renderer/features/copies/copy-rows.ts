@@ -84,13 +84,13 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
 }
 
 /** For example "3 of 3 copies on disk. One device could not be asked." */
-export function summaryWords({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
+export function summaryText({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
   const copies = t(isZoned && held > 1 ? 'summaryWithZones' : 'summary', { held, wanted, zones });
   return unknown === 0 ? copies : `${copies} ${t('summaryUnknown', { count: unknown })}`;
 }
 
 /** The status text under a device's name. */
-export function stateWords(row: CopyRow, nameOf: (member: string) => string): string {
+export function stateText(row: CopyRow, nameOf: (member: string) => string): string {
   const role = row.rank === null ? 'fallback' : 'primary';
   switch (row.state) {
     case 'held':

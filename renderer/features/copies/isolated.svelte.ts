@@ -6,39 +6,39 @@ import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 
 /** Longer than discovery takes after startup. */
-export const LONE_AFTER_MS = 8_000;
+export const ISOLATED_AFTER_MS = 8_000;
 
-export class Lone {
+export class Isolation {
   #sinceMs: number | null = null;
   /** True once the isolation has outlasted the delay, even if the banner was dismissed. */
-  isSo = $state(false);
-  #isPutAway = $state(false);
+  isIsolated = $state(false);
+  #isDismissed = $state(false);
 
   get isShown(): boolean {
-    return this.isSo && !this.#isPutAway;
+    return this.isIsolated && !this.#isDismissed;
   }
 
   /** Call with each new status. */
-  look(status: Status | null, nowMs: number): void {
-    if (status !== null && isLone(status)) {
+  update(status: Status | null, nowMs: number): void {
+    if (status !== null && isIsolated(status)) {
       this.#sinceMs ??= nowMs;
-      this.isSo = nowMs - this.#sinceMs >= LONE_AFTER_MS;
+      this.isIsolated = nowMs - this.#sinceMs >= ISOLATED_AFTER_MS;
     } else {
       this.#sinceMs = null;
-      this.isSo = false;
-      this.#isPutAway = false;
+      this.isIsolated = false;
+      this.#isDismissed = false;
     }
   }
 
-  putAway(): void {
-    this.#isPutAway = true;
+  dismiss(): void {
+    this.#isDismissed = true;
   }
 }
 
-function isLone({ team, membership, counts, quarantine }: Status): boolean {
+function isIsolated({ team, membership, counts, quarantine }: Status): boolean {
   const hasPlace =
     team !== null && membership !== null && membership.status !== 'removed' && membership.status !== 'left';
   return hasPlace && quarantine === null && counts.members > 1 && counts.alive <= 1;
 }
 
-export const [getIsolation, setIsolation] = createContext<Lone>();
+export const [getIsolation, setIsolation] = createContext<Isolation>();

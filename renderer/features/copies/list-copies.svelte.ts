@@ -28,9 +28,9 @@ export class ListCopies {
   readonly #ports: ListCopiesPorts;
   readonly #unsubscribe: () => void;
   readonly #timer: ReturnType<typeof setInterval>;
-  readonly #sums = new SvelteMap<string, CopySummary>();
+  readonly #summaries = new SvelteMap<string, CopySummary>();
   /** The number of visible rows per key. */
-  readonly #inSight = new Map<string, number>();
+  readonly #visible = new Map<string, number>();
   readonly #queue = new Set<string>();
   #gathering: ReturnType<typeof setTimeout> | undefined;
   #isAsking = false;
@@ -39,50 +39,50 @@ export class ListCopies {
     this.#ports = ports;
     this.#bucket = bucket;
     this.#unsubscribe = ports.onEvent((event) => this.#onEvent(event));
-    this.#timer = setInterval(() => this.#askAgain((sum) => sum === undefined || sum.held < sum.wanted), AGAIN_MS);
+    this.#timer = setInterval(() => this.#refresh((sum) => sum === undefined || sum.held < sum.wanted), AGAIN_MS);
   }
 
   close(): void {
     this.#unsubscribe();
     clearInterval(this.#timer);
     clearTimeout(this.#gathering);
-    this.#inSight.clear();
+    this.#visible.clear();
     this.#queue.clear();
   }
 
   /** Returns `undefined` if the count is unknown. */
   of(key: string): CopySummary | undefined {
-    return this.#sums.get(key);
+    return this.#summaries.get(key);
   }
 
   /** Marks a row as visible until the returned function is called. */
   watch({ key }: Pick<KeyRow, 'key'>): () => void {
-    this.#inSight.set(key, (this.#inSight.get(key) ?? 0) + 1);
+    this.#visible.set(key, (this.#visible.get(key) ?? 0) + 1);
     const timer = setTimeout(() => {
-      if (!this.#sums.has(key)) this.#ask(key);
+      if (!this.#summaries.has(key)) this.#enqueue(key);
     }, REST_MS);
     return () => {
       clearTimeout(timer);
-      const left = (this.#inSight.get(key) ?? 1) - 1;
-      if (left > 0) this.#inSight.set(key, left);
-      else this.#inSight.delete(key);
+      const left = (this.#visible.get(key) ?? 1) - 1;
+      if (left > 0) this.#visible.set(key, left);
+      else this.#visible.delete(key);
     };
   }
 
   #onEvent(event: ApiEvent): void {
-    if (event.type === 'members') this.#askAgain(() => true);
+    if (event.type === 'members') this.#refresh(() => true);
     else if ((isChange(event) || event.type === 'copies') && event.bucket === this.#bucket) {
-      if (this.#inSight.has(event.key)) this.#ask(event.key);
-      else this.#sums.delete(event.key);
+      if (this.#visible.has(event.key)) this.#enqueue(event.key);
+      else this.#summaries.delete(event.key);
     }
   }
 
-  #askAgain(isWanted: (sum: CopySummary | undefined) => boolean): void {
+  #refresh(isWanted: (sum: CopySummary | undefined) => boolean): void {
     if (this.#ports.isHidden()) return;
-    for (const key of this.#inSight.keys()) if (isWanted(this.#sums.get(key))) this.#ask(key);
+    for (const key of this.#visible.keys()) if (isWanted(this.#summaries.get(key))) this.#enqueue(key);
   }
 
-  #ask(key: string): void {
+  #enqueue(key: string): void {
     this.#queue.add(key);
     this.#gathering ??= setTimeout(() => void this.#work(), GATHER_MS);
   }
@@ -93,23 +93,30 @@ export class ListCopies {
     this.#isAsking = true;
     while (this.#queue.size > 0) {
       // Skip rows that have scrolled out of view.
-      const keys = [...this.#queue].filter((key) => this.#inSight.has(key)).slice(0, AT_ONCE_MAX);
+      const keys = [...this.#queue].filter((key) => this.#visible.has(key)).slice(0, AT_ONCE_MAX);
       for (const key of keys.length === 0 ? [...this.#queue] : keys) this.#queue.delete(key);
-      if (keys.length > 0) await this.#look(keys);
+      if (keys.length > 0) await this.#fetch(keys);
     }
     this.#isAsking = false;
   }
 
-  async #look(keys: readonly string[]): Promise<void> {
+  async #fetch(keys: readonly string[]): Promise<void> {
     const { copies } = await this.#ports.api.copies({ bucket: this.#bucket, keys }).catch(() => ({ copies: [] }));
     const known = new Map(copies.map((one) => [one.key, one]));
     for (const key of keys) {
       const sum = known.get(key);
       // Drop the old count even if the request failed, since it may be stale.
-      this.#sums.delete(key);
+      this.#summaries.delete(key);
       if (sum !== undefined)
-        this.#sums.set(key, { held: sum.held, wanted: sum.wanted, unknown: sum.unknown, zones: 0, isZoned: false });
+        this.#summaries.set(key, {
+          held: sum.held,
+          wanted: sum.wanted,
+          unknown: sum.unknown,
+          zones: 0,
+          isZoned: false,
+        });
     }
-    for (const old of [...this.#sums.keys()].slice(0, Math.max(0, this.#sums.size - KEPT_MAX))) this.#sums.delete(old);
+    for (const old of [...this.#summaries.keys()].slice(0, Math.max(0, this.#summaries.size - KEPT_MAX)))
+      this.#summaries.delete(old);
   }
 }

@@ -3,13 +3,13 @@
  * are routinely switched off, and users would learn to ignore a mark on every note.
  */
 import type { Api, KeyPage, MemberInfo } from '../../../main/contract/index.ts';
-import { LONE_AFTER_MS } from './isolated.svelte.ts';
+import { ISOLATED_AFTER_MS } from './isolated.svelte.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { createContext } from 'svelte';
 
 type Answer = Pick<KeyPage, 'maybeStale' | 'away'>;
 
-export class AwayDevices {
+export class OfflineDevices {
   readonly #api: Pick<Api, 'keys'>;
   readonly #sinceMs = new Map<string, number>();
   #bucket: string | undefined;
@@ -33,11 +33,11 @@ export class AwayDevices {
     if (this.#bucket === bucket) return;
     this.#bucket = bucket;
     this.#answer = {};
-    void this.#ask();
+    void this.#fetch();
   }
 
   /** Call with each new member list. */
-  look(members: readonly Pick<MemberInfo, 'memberId' | 'self' | 'status' | 'liveness'>[], nowMs: number): void {
+  update(members: readonly Pick<MemberInfo, 'memberId' | 'self' | 'status' | 'liveness'>[], nowMs: number): void {
     const away = members
       .filter(
         ({ self, status, liveness }) => !self && (status === 'up' || status === 'leaving') && liveness !== 'alive',
@@ -45,14 +45,14 @@ export class AwayDevices {
       .map(({ memberId }) => memberId);
     for (const member of this.#sinceMs.keys()) if (!away.includes(member)) this.#sinceMs.delete(member);
     for (const member of away) this.#sinceMs.set(member, this.#sinceMs.get(member) ?? nowMs);
-    const lasting = away.filter((member) => nowMs - (this.#sinceMs.get(member) ?? nowMs) >= LONE_AFTER_MS);
+    const lasting = away.filter((member) => nowMs - (this.#sinceMs.get(member) ?? nowMs) >= ISOLATED_AFTER_MS);
     if (lasting.length === this.#lasting.length && lasting.every((member) => this.#lasting.includes(member))) return;
     this.#lasting = lasting;
-    void this.#ask();
+    void this.#fetch();
   }
 
   /** One row is enough, because `maybeStale` applies to the whole folder. */
-  readonly #ask = oneAtATime(async () => {
+  readonly #fetch = oneAtATime(async () => {
     const bucket = this.#bucket;
     if (bucket === undefined || this.#lasting.length === 0) return;
     const answer = await this.#api.keys({ bucket, limit: 1, here: true }).catch(() => undefined);
@@ -60,4 +60,4 @@ export class AwayDevices {
   });
 }
 
-export const [getOfflineDevices, setOfflineDevices] = createContext<AwayDevices>();
+export const [getOfflineDevices, setOfflineDevices] = createContext<OfflineDevices>();

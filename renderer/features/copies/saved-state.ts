@@ -15,7 +15,7 @@ export interface SavedFacts {
   readonly failed: boolean;
   readonly dirty: boolean;
   /** True if an autosave is scheduled. */
-  readonly isOwed: boolean;
+  readonly needsSave: boolean;
   readonly isNew: boolean;
   /** `null` until the replicas have been queried. */
   readonly copies: readonly Pick<CopyInfo, 'member' | 'durable'>[] | null;
@@ -27,7 +27,7 @@ export function savedState(facts: SavedFacts): SavedState {
   if (facts.saving) return { kind: 'saving', words: t('saving') };
   if (facts.failed) return { kind: 'failed', words: t('saveFailed') };
   if (facts.dirty)
-    return facts.isOwed ? { kind: 'saving', words: t('saving') } : { kind: 'unsaved', words: t('unsaved') };
+    return facts.needsSave ? { kind: 'saving', words: t('saving') } : { kind: 'unsaved', words: t('unsaved') };
   if (facts.isNew) return { kind: 'new', words: t('new') };
   if (facts.copies === null) return { kind: 'unknown', words: t('saved') };
   return copiesState(facts.copies, facts.copiesWanted, facts.selfId);

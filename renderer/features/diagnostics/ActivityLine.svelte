@@ -13,7 +13,7 @@
     UserRound,
     Wrench,
   } from '@lucide/svelte';
-  import type { Line } from './lines.ts';
+  import type { Line } from './activity-lines.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -2,23 +2,23 @@
   /** The Changes screen, which lists recent events seen by this device. */
   import { Download, History, SearchX } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import { daysOf, linesOf, TOPICS, toJsonLines } from './lines.ts';
+  import { daysOf, linesOf, TOPICS, toJsonLines } from './activity-lines.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import { saveFile } from '../../ui/save-file.ts';
-  import { momentWithin } from '../../client/timestamps.ts';
+  import { formatTimestampInline } from '../../client/timestamps.ts';
   import { ActivityScreen } from './activity.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { writerWords } from '../../client/writer.ts';
-  import { notWritten } from '../../client/transfer-messages.ts';
+  import { writerText } from '../../client/writer.ts';
+  import { fileWriteError } from '../../client/transfer-text.ts';
   import ActivityLine from './ActivityLine.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -31,10 +31,10 @@
 
   const names = $derived({
     nameOf: (member: string) => app.nameOf(member),
-    writerOf: (member: string) => writerWords(app.writerOf(member)),
+    writerOf: (member: string) => writerText(app.writerOf(member)),
     self: app.status?.memberId ?? '',
   });
-  const lines = $derived(linesOf(screen.entries ?? [], names, screen.topics, screen.sought));
+  const lines = $derived(linesOf(screen.entries ?? [], names, screen.topics, screen.query));
   const days = $derived(daysOf(lines, app.clock.nowMs));
   let field = $state<HTMLInputElement>();
 
@@ -48,8 +48,8 @@
   function onfieldkey(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.preventDefault();
-    if (screen.sought === '') field?.blur();
-    else screen.sought = '';
+    if (screen.query === '') field?.blur();
+    else screen.query = '';
   }
 
   /** Exports all entries, ignoring the filters. */
@@ -59,7 +59,7 @@
       new Blob([toJsonLines(screen.entries ?? [])], { type: 'application/x-ndjson' }),
     );
     if (saved.outcome !== 'failed') return;
-    const { title, text } = notWritten(saved.path);
+    const { title, text } = fileWriteError(saved.path);
     notify('error', `${title}. ${text}`);
   }
 
@@ -85,7 +85,7 @@
       <p>
         {screen.since === null
           ? t('activityIntro')
-          : t('activityIntroSince', { time: momentWithin(screen.since, app.clock.nowMs) })}
+          : t('activityIntroSince', { time: formatTimestampInline(screen.since, app.clock.nowMs) })}
       </p>
     </div>
     <Button
@@ -103,7 +103,7 @@
       <SearchField
         label={t('filterField')}
         bind:field
-        bind:value={screen.sought}
+        bind:value={screen.query}
         onkeydown={onfieldkey}
         placeholder={t('filter')}
         data-testid="activity-search"
@@ -125,19 +125,19 @@
       {/each}
     </div>
   </div>
-  {#if screen.trouble !== null && screen.entries !== null && app.link === 'open'}
+  {#if screen.error !== null && screen.entries !== null && app.connection === 'open'}
     <Banner tone="warn" testid="activity-stale">
-      {t('activityStale', { error: screen.trouble })}
+      {t('activityStale', { error: screen.error })}
       {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#each app.wentBack.open as back (back)}
-    {@const time = momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}
+  {#each app.restores.undoable as back (back)}
+    {@const time = formatTimestampInline(new Date(back.at).toISOString(), app.clock.nowMs)}
     {@const values = { count: back.written, folder: visible(back.bucket), time }}
     <Banner tone="info" testid="went-back">
       {#snippet icon()}<History />{/snippet}
       {back.file === null ? t('restored', values) : t('imported', { ...values, file: visible(back.file) })}
-      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showGone(back)}>
+      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showUndoRestore(back)}>
           {t('undo')}
         </Button>{/snippet}
     </Banner>
@@ -147,7 +147,7 @@
       <Unanswered
         waiting={t('activityLoading')}
         title={t('activityUnknown')}
-        trouble={screen.trouble}
+        trouble={screen.error}
         onRetry={() => void screen.refresh()}
         testid="activity-retry"
       />

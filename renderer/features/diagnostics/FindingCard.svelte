@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CircleCheck, CircleX, Info, TriangleAlert } from '@lucide/svelte';
   import type { Finding } from '../../../main/contract/index.ts';
-  import { layerWords, SEVERITY_WORDS } from '../../client/doctor-messages.ts';
+  import { layerName, SEVERITY_NAMES } from '../../client/doctor-text.ts';
   import { findingTexts } from './doctor.svelte.ts';
   import { t } from './messages.ts';
 
@@ -18,8 +18,8 @@
 <li class={finding.severity} data-testid="finding" data-id={finding.id} data-severity={finding.severity}>
   <span class="icon"><Icon size={18} aria-hidden="true" /></span>
   <div class="words">
-    <h3><span class="visually-hidden">{SEVERITY_WORDS[finding.severity]}: </span>{title}</h3>
-    {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerWords(finding.layer)}</p>{/if}
+    <h3><span class="visually-hidden">{SEVERITY_NAMES[finding.severity]}: </span>{title}</h3>
+    {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerName(finding.layer)}</p>{/if}
     <!-- Keyed by index, because devices with the same name produce identical lines. -->
     {#each seen as line, index (index)}<p class="seen">{line}</p>{/each}
     {#if todo.length > 0}

@@ -5,11 +5,11 @@
   import IconButton from '../../ui/IconButton.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { visibleKey } from '../../../main/shared/visible.ts';
-  import { keepersOf } from './ownership.ts';
+  import { replicasOf } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { RingScreen } from './ring.svelte.ts';
-  import { colourOf } from './look.ts';
+  import { colourOf } from './member-labels.ts';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
 
@@ -23,7 +23,7 @@
   const lookup = $derived(screen.lookup);
   const placement = $derived(lookup?.placement ?? null);
   const rows = $derived(
-    placement === null ? [] : keepersOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
+    placement === null ? [] : replicasOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
   );
   const kept = $derived(rows.filter(({ state }) => state === 'kept').length);
   const ICONS = { kept: HardDrive, unsynced: Hourglass, missing: Hourglass, unreachable: CircleOff };

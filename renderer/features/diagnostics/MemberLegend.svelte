@@ -3,7 +3,7 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { sharesOf } from './ownership.ts';
   import type { RingScreen } from './ring.svelte.ts';
-  import { colourOf, memberLabel, memberState } from './look.ts';
+  import { colourOf, memberLabel, memberState } from './member-labels.ts';
   import { t } from './messages.ts';
 
   interface Props {

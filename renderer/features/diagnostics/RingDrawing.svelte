@@ -6,10 +6,10 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { RingScreen } from './ring.svelte.ts';
-  import { CENTRE, outlinePath, pointAt, seatAt, trackPaths, TRACKS, turnAt, turnOf } from './drawing.ts';
-  import { colourOf, ownerWords } from './look.ts';
+  import { CENTRE, outlinePath, pointAt, memberPosition, trackPaths, TRACKS, turnAt, turnOf } from './drawing.ts';
+  import { colourOf, ownersText } from './member-labels.ts';
   import RingLines from './RingLines.svelte';
-  import RingSeat from './RingSeat.svelte';
+  import RingSeat from './RingMember.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,7 +23,9 @@
   const app = getApp();
   const paths = $derived(trackPaths(ring.owners));
   const livenessOf = $derived(new Map(members.map(({ memberId, liveness }) => [memberId, liveness])));
-  const seats = $derived(new Map(members.map(({ memberId }, index) => [memberId, seatAt(index, members.length)])));
+  const seats = $derived(
+    new Map(members.map(({ memberId }, index) => [memberId, memberPosition(index, members.length)])),
+  );
   const placement = $derived(screen.lookup?.placement ?? null);
   /** The partition under the pointer or keyboard cursor takes precedence over the looked-up key. */
   const spot = $derived.by(() => {
@@ -42,7 +44,7 @@
       : t('partitionOwners', {
           partition: String(spot.partition),
           count: ring.partitions,
-          owners: ownerWords(spot.owners, (member) => app.nameOf(member)),
+          owners: ownersText(spot.owners, (member) => app.nameOf(member)),
         }),
   );
   let drawing = $state<SVGSVGElement>();
@@ -134,7 +136,7 @@
       {#each members as member (member.memberId)}
         <RingSeat
           {member}
-          at={seats.get(member.memberId) ?? seatAt(0, 1)}
+          at={seats.get(member.memberId) ?? memberPosition(0, 1)}
           colour={colourOf(members, member.memberId)}
           rank={spot === null ? 0 : spot.owners.indexOf(member.memberId) + 1}
           dim={screen.selected !== null && screen.selected !== member.memberId}

@@ -3,7 +3,7 @@
   import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
   import { bentMiddle, bentPath, pointAt, type Point } from './drawing.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { colourOf } from './look.ts';
+  import { colourOf } from './member-labels.ts';
 
   interface Props {
     members: readonly MemberInfo[];

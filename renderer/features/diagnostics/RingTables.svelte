@@ -3,7 +3,7 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { sharesOf, type OwnerGroup } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { memberLabel, memberState, ownerWords } from './look.ts';
+  import { memberLabel, memberState, ownersText } from './member-labels.ts';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
 
@@ -71,7 +71,7 @@
     <tbody>
       {#each groups.slice(0, GROUPS_SHOWN) as group (group.owners.join(' '))}
         <tr data-testid="ring-table-group">
-          <th scope="row">{ownerWords(group.owners, (member) => app.nameOf(member))}</th>
+          <th scope="row">{ownersText(group.owners, (member) => app.nameOf(member))}</th>
           <td class="number">{group.partitions}</td>
           <td class={['number', { lacking: group.atHand < group.owners.length }]}>
             {t('countOf', { count: group.atHand, total: group.owners.length })}

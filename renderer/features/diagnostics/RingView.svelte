@@ -5,7 +5,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { coverageOf, coverageWords, groupsOf, seated } from './ownership.ts';
+  import { coverageOf, coverageText, groupsOf, ringMembers } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { RingScreen } from './ring.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
@@ -15,7 +15,7 @@
   import RingDrawing from './RingDrawing.svelte';
   import RingTables from './RingTables.svelte';
   import Traffic from './Traffic.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -37,7 +37,7 @@
     untrack(() => void screen.lookUp(name));
   });
 
-  const members = $derived(seated(app.members));
+  const members = $derived(ringMembers(app.members));
   const here = $derived(
     new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)),
   );
@@ -71,7 +71,7 @@
       <h1>{t('ring')}</h1>
       {#if screen.ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
-          {coverageWords(coverage, app.status?.quorum.n ?? 'all')}
+          {coverageText(coverage, app.status?.quorum.n ?? 'all')}
         </p>
       {/if}
     </div>
@@ -88,9 +88,9 @@
       <Kbd keys={['t']} />
     </Button>
   </header>
-  {#if screen.trouble !== null && screen.ring !== null && app.link === 'open'}
+  {#if screen.error !== null && screen.ring !== null && app.connection === 'open'}
     <Banner tone="warn" testid="ring-stale">
-      {t('ringStale', { error: screen.trouble })}
+      {t('ringStale', { error: screen.error })}
       {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
@@ -98,7 +98,7 @@
     <Unanswered
       waiting={t('ringLoading')}
       title={t('ringUnknown')}
-      trouble={screen.trouble}
+      trouble={screen.error}
       onRetry={() => void screen.refresh()}
       testid="ring-retry"
     />

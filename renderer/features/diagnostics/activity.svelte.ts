@@ -1,7 +1,7 @@
 /** Keeps the list of recent events up to date while it is shown. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { ActivityEntry, Api, ApiEvent } from '../../../main/contract/index.ts';
-import { joinEntries, type Topic } from './lines.ts';
+import { joinEntries, type Topic } from './activity-lines.ts';
 import { messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
@@ -23,10 +23,10 @@ export class ActivityScreen {
   /** When the log starts, in ISO 8601. */
   since = $state<string | null>(null);
   /** The error from the last refresh, or `null`. */
-  trouble = $state<string | null>(null);
+  error = $state<string | null>(null);
   /** An empty set shows all topics. */
   readonly topics = new SvelteSet<Topic>();
-  sought = $state('');
+  query = $state('');
 
   readonly refresh = oneAtATime(async () => {
     try {
@@ -37,9 +37,9 @@ export class ActivityScreen {
       this.entries = joinEntries(isSame ? (this.entries ?? []) : [], page.entries, ENTRIES_MAX);
       this.since = page.since;
       this.#latest = page.latest;
-      this.trouble = null;
+      this.error = null;
     } catch (error) {
-      this.trouble = messageOf(error);
+      this.error = messageOf(error);
     }
   });
 
@@ -57,7 +57,7 @@ export class ActivityScreen {
   }
 
   get isFiltered(): boolean {
-    return this.topics.size > 0 || this.sought.trim() !== '';
+    return this.topics.size > 0 || this.query.trim() !== '';
   }
 
   toggle(topic: Topic): void {
@@ -66,6 +66,6 @@ export class ActivityScreen {
 
   showAll(): void {
     this.topics.clear();
-    this.sought = '';
+    this.query = '';
   }
 }

@@ -46,15 +46,15 @@ export class Doctor {
 
   constructor(ports: DoctorPorts) {
     this.#ports = ports;
-    void this.ask();
-    this.#timer = setInterval(() => void this.ask(), ASK_EVERY_MS);
+    void this.refresh();
+    this.#timer = setInterval(() => void this.refresh(), ASK_EVERY_MS);
   }
 
   close(): void {
     clearInterval(this.#timer);
   }
 
-  async ask(): Promise<void> {
+  async refresh(): Promise<void> {
     if (this.#isAsking) return;
     this.#isAsking = true;
     try {
@@ -76,7 +76,7 @@ export class Doctor {
     try {
       this.result = await this.#ports.client.dial({ address });
       if (this.result.outcome === 'reached') this.address = '';
-      await Promise.all([this.ask(), this.#ports.refreshTeam()]);
+      await Promise.all([this.refresh(), this.#ports.refreshTeam()]);
     } catch (error) {
       this.refusal = messageOf(error);
     } finally {
@@ -91,7 +91,7 @@ export class Doctor {
     } catch (error) {
       this.refusal = messageOf(error);
     }
-    await this.ask();
+    await this.refresh();
   }
 }
 

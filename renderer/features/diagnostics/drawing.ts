@@ -100,7 +100,7 @@ function arcsOf(owners: readonly (readonly string[])[], track: number): readonly
 }
 
 /** Spaces members evenly inside the ring, starting at twelve o'clock. A single member is centred. */
-export function seatAt(index: number, count: number): Point {
+export function memberPosition(index: number, count: number): Point {
   return pointAt(index / Math.max(1, count), count <= 1 ? 0 : 92);
 }
 

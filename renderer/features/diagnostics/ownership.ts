@@ -31,7 +31,7 @@ export interface Coverage {
 }
 
 /** The current members sorted by id, so that every device assigns the same colours. */
-export function seated(members: readonly MemberInfo[]): readonly MemberInfo[] {
+export function ringMembers(members: readonly MemberInfo[]): readonly MemberInfo[] {
   return members
     .filter(({ status }) => status !== 'left' && status !== 'removed')
     .sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
@@ -80,7 +80,7 @@ export function coverageOf(groups: readonly OwnerGroup[]): Coverage {
  * Summarizes replica availability.
  * @param wanted The team's default replica count.
  */
-export function coverageWords(coverage: Coverage, wanted: number | 'all'): string {
+export function coverageText(coverage: Coverage, wanted: number | 'all'): string {
   const { copies } = coverage;
   const text = availability(coverage);
   return wanted !== 'all' && copies < wanted ? `${text} ${t('tooFewDevices', { copies, wanted })}` : text;
@@ -100,7 +100,7 @@ function availability({ partitions, copies, lacking }: Coverage): string {
 export type CopyState = 'kept' | 'unsynced' | 'missing' | 'unreachable';
 
 /** A device that holds a key or should hold it. */
-export interface KeeperRow {
+export interface ReplicaRow {
   readonly member: string;
   /** Position in the preference list, starting at 1, or `null` for a fallback replica. */
   readonly rank: number | null;
@@ -108,10 +108,10 @@ export interface KeeperRow {
 }
 
 /** Returns the primaries in order, followed by the fallback replicas that hold data. */
-export function keepersOf(
+export function replicasOf(
   { primaries, holders }: Placement,
   livenessOf: (member: string) => Liveness | undefined,
-): readonly KeeperRow[] {
+): readonly ReplicaRow[] {
   const held = new Map(holders.map((holder) => [holder.member, holder]));
   const stateOf = (member: string): CopyState => {
     const holder = held.get(member);

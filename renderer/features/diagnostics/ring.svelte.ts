@@ -19,7 +19,7 @@ export class RingScreen {
   readonly #closers: readonly (() => void)[];
   ring = $state.raw<RingInfo | null>(null);
   /** The error from the last refresh, or `null`. */
-  trouble = $state<string | null>(null);
+  error = $state<string | null>(null);
   lookup = $state.raw<Lookup | null>(null);
   /** The member whose partitions are highlighted. */
   selected = $state<string | null>(null);
@@ -32,9 +32,9 @@ export class RingScreen {
     try {
       const ring = await this.#ports.api.ring({});
       if (ring.version !== this.ring?.version) this.ring = ring;
-      this.trouble = null;
+      this.error = null;
     } catch (error) {
-      this.trouble = messageOf(error);
+      this.error = messageOf(error);
     }
   });
 

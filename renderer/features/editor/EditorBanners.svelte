@@ -5,10 +5,10 @@
   import Message from '../../ui/Message.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
-  import { writerOf, writerWords } from '../../client/writer.ts';
+  import { writerOf, writerText } from '../../client/writer.ts';
   import { messageOf } from '../../client/client.ts';
   import type { Entry } from './entry.svelte.ts';
-  import { offerUndo } from './discard.ts';
+  import { offerUndo } from './undo-discard.ts';
   import { notify } from '../../ui/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { charsetChoices } from '../../client/charsets.ts';
@@ -82,7 +82,7 @@
     <strong>
       {other === undefined
         ? t('changedByUnknown')
-        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerWords(writerOf(other)) })}
+        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerText(writerOf(other)) })}
     </strong>
     {entry.dirty ? t('bothChanged') : t('showingOlderVersion')}
     {#snippet actions()}

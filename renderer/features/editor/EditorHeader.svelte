@@ -4,7 +4,7 @@
   import Avatar from '../../ui/Avatar.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { writerOf, writerShort, writerWords } from '../../client/writer.ts';
+  import { writerOf, writerShort, writerText } from '../../client/writer.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -34,8 +34,8 @@
     <p class="by" data-testid="last-editor">
       {#if version !== null && writer !== null}
         {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
-        <span title={writerWords(writer)}>
-          {entry.current === null ? t('deletedBy', { writer: writerWords(writer) }) : writerWords(writer)} · <RelativeTime
+        <span title={writerText(writer)}>
+          {entry.current === null ? t('deletedBy', { writer: writerText(writer) }) : writerText(writer)} · <RelativeTime
             at={version.writtenAt}
           />
         </span>
@@ -63,7 +63,7 @@
       label={t('move')}
       disabled={entry.current === null}
       data-testid="move-key"
-      onclick={() => app.moves.ask({ bucket: entry.bucket, key: entry.key, isFolder: false })}
+      onclick={() => app.moves.openDialog({ bucket: entry.bucket, key: entry.key, isFolder: false })}
     >
       <FolderInput />
     </IconButton>

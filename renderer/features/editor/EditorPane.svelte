@@ -9,8 +9,8 @@
   import EditorHeader from './EditorHeader.svelte';
   import EntryBody from './EntryBody.svelte';
   import InvalidJsonDialog from './InvalidJsonDialog.svelte';
-  import Later from '../../ui/Later.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Later from '../../ui/Lazy.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { getClosedEntries } from './closed-entries.ts';
   import { t } from './messages.ts';
 
@@ -35,7 +35,7 @@
     const isHistory = key === 'h' && event.ctrlKey;
     if (key !== 's' && !isHistory) return;
     event.preventDefault();
-    if (app.layers.cover(event)) return;
+    if (app.layers.wasCovered(event)) return;
     if (isHistory) showHistory = !entry.isNew || entry.tombstone !== null;
     else void entry.save();
   }

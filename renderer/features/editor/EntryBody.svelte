@@ -4,18 +4,18 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import { offerUndo } from './discard.ts';
-  import type * as Paper from '../notes/paper.ts';
+  import { offerUndo } from './undo-discard.ts';
+  import type * as Paper from '../notes/print.ts';
   import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
   import { Form } from './form.svelte.ts';
   import { LiveTyping } from './live-typing.svelte.ts';
   import { NoteView } from '../notes/note-view.svelte.ts';
   import { followLink } from '../notes/links.ts';
   import { Pictures } from '../files/picture-store.ts';
-  import Later from '../../ui/Later.svelte';
+  import Later from '../../ui/Lazy.svelte';
   import { formArea, noteBar } from './chunks.ts';
   import type { TextEditor } from './codemirror.ts';
-  import FaultBar from './forms/FaultBar.svelte';
+  import FaultBar from './forms/JsonErrorBar.svelte';
   import FormBar from './forms/FormBar.svelte';
   import { bodyOf, printSheet } from './print-sheet.ts';
   import TextArea from './TextArea.svelte';
@@ -41,7 +41,7 @@
       event.altKey ||
       event.shiftKey ||
       event.defaultPrevented ||
-      app.layers.cover(event)
+      app.layers.wasCovered(event)
     )
       return;
     if (letter !== 'e' || !(form.isJson || isNote)) return;
@@ -106,7 +106,7 @@
   $effect(() => live.update());
 
   let paper: typeof Paper | undefined;
-  const loadPaper = async () => (paper ??= await import('../notes/paper.ts'));
+  const loadPaper = async () => (paper ??= await import('../notes/print.ts'));
 
   /** `beforeprint` cannot wait for an import, so load the print renderer in advance. */
   $effect(() => {
@@ -129,7 +129,9 @@
   function layOut(): void {
     clearAway();
     if (entry.binary || entry.read === null) return;
-    const note = isNote ? paper?.onPaper(entry.text, (target, words) => pictures.element(target, words)) : undefined;
+    const note = isNote
+      ? paper?.renderForPrint(entry.text, (target, words) => pictures.element(target, words))
+      : undefined;
     sheet = printSheet(entry.key, note ?? bodyOf(entry.text, form.view === 'form' ? form.shape : null));
     document.body.append(sheet);
   }

@@ -3,7 +3,7 @@
   import { ArrowDown, ArrowUp, CaseSensitive, WholeWord, X } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { PLACES_MAX, type TextFind } from './text-find.svelte.ts';
+  import { MATCHES_MAX, type TextFind } from './text-find.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -14,12 +14,12 @@
   const MAIN_FIELD = { 'main-field': 'true' };
 
   const status = $derived.by(() => {
-    const { replaced, left, number } = find;
+    const { replaced, skipped: left, number } = find;
     if (replaced + left > 0) return left > 0 ? t('replacedSome', { replaced, left }) : t('replaced', { replaced });
-    if (find.sought.words === '') return '';
+    if (find.query.text === '') return '';
     if (find.count === 0) return t('notFound');
-    const isCapped = find.count >= PLACES_MAX;
-    const count = isCapped ? PLACES_MAX - 1 : find.count;
+    const isCapped = find.count >= MATCHES_MAX;
+    const count = isCapped ? MATCHES_MAX - 1 : find.count;
     if (number === 0) return t(isCapped ? 'manyMatches' : 'matchCount', { count });
     return t(isCapped ? 'matchPositionAmongMany' : 'matchPosition', { number, count });
   });
@@ -29,7 +29,7 @@
     if (event.key === 'Enter' && isField) {
       if (event.target.name === 'replacement') find.replace();
       else find.next(event.shiftKey);
-    } else if (!find.press(event)) return;
+    } else if (!find.handleKey(event)) return;
     event.preventDefault();
   }
 </script>
@@ -47,7 +47,7 @@
         autocomplete="off"
         spellcheck="false"
         data-testid="find-words"
-        bind:value={() => find.sought.words, (words) => find.seek({ words })}
+        bind:value={() => find.query.text, (words) => find.setQuery({ text: words })}
       />
       <span class={['said', { none: find.count === 0 && find.replaced === 0 }]} role="status" data-testid="find-said">
         {status}
@@ -59,15 +59,15 @@
     <IconButton label={t('nextMatch')} title={t('nextMatchHint')} onclick={() => find.next()}><ArrowDown /></IconButton>
     <IconButton
       label={t('matchExactly')}
-      aria-pressed={find.sought.isExact}
-      onclick={() => find.seek({ isExact: !find.sought.isExact })}
+      aria-pressed={find.query.isExact}
+      onclick={() => find.setQuery({ isExact: !find.query.isExact })}
     >
       <CaseSensitive />
     </IconButton>
     <IconButton
       label={t('wholeWords')}
-      aria-pressed={find.sought.isWhole}
-      onclick={() => find.seek({ isWhole: !find.sought.isWhole })}
+      aria-pressed={find.query.isWhole}
+      onclick={() => find.setQuery({ isWhole: !find.query.isWhole })}
     >
       <WholeWord />
     </IconButton>
@@ -83,7 +83,7 @@
           autocomplete="off"
           spellcheck="false"
           data-testid="find-replacement"
-          bind:value={() => find.sought.replacement, (replacement) => find.seek({ replacement })}
+          bind:value={() => find.query.replacement, (replacement) => find.setQuery({ replacement })}
         />
       </label>
       <Button onclick={() => find.replace()}>{t('replace')}</Button>

@@ -8,7 +8,7 @@
   import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
-  import { keepBeside } from '../files/attach.ts';
+  import { attachOrQueue } from '../files/attach.ts';
   import { notesFor } from '../notes/links.ts';
   import { notify } from '../../ui/notices.ts';
   import type { Entry } from './entry.svelte.ts';
@@ -16,10 +16,10 @@
   import type { LiveTyping } from './live-typing.svelte.ts';
   import type { NoteView } from '../notes/note-view.svelte.ts';
   import type { Pictures } from '../files/picture-store.ts';
-  import { keptOffset, shownOffset } from '../text/line-ends.ts';
+  import { storedOffset, shownOffset } from '../text/line-endings.ts';
   import { textEditor } from './chunks.ts';
-  import type { TextEditor, TextEditorState, Turn } from './codemirror.ts';
-  import type { OthersTyping } from './others-typing.ts';
+  import type { TextEditor, TextEditorState, UndoResult } from './codemirror.ts';
+  import type { RemoteTyping } from './remote-typing.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { getTypedAhead } from './typed-ahead.ts';
   import { t } from './messages.ts';
@@ -47,16 +47,16 @@
 
   /** Scrolls to the match when the key was opened from a search result. */
   $effect(() => {
-    const { sought } = app.overlays;
+    const { searchTarget: sought } = app.overlays;
     if (editor === null || sought?.name.bucket !== home.bucket || sought.name.key !== home.key) return;
-    app.overlays.sought = null;
+    app.overlays.searchTarget = null;
     void tick().then(() => editor?.reveal(sought.words));
   });
 
   /** Ctrl+F searches the open text, wherever the focus is. */
   function onkeydown(event: KeyboardEvent): void {
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
-    if (event.defaultPrevented || editor === null || app.layers.cover(event)) return;
+    if (event.defaultPrevented || editor === null || app.layers.wasCovered(event)) return;
     event.preventDefault();
     editor.find();
   }
@@ -73,13 +73,13 @@
     ]),
   );
 
-  function turned(at: number | undefined): Turn | undefined {
+  function turned(at: number | undefined): UndoResult | undefined {
     return at === undefined ? undefined : { text: entry.text, at };
   }
 
   const notLinked = (): string => t('attachmentNotLinked', { key: visible(home.key) });
   const attach: Attach = {
-    keep: (file) => keepBeside({ client: app.client, uploads, notify }, home, file),
+    upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home, file),
     putLate: (left, markdown) =>
       void putLate(app.client, home, left, markdown).then(
         (isThere) => !isThere && notify('info', notLinked()),
@@ -91,7 +91,7 @@
   const codemirror: Attachment<HTMLElement> = (parent) => {
     let page = $state.raw<TextEditorState['page']>(null);
     let gone = false;
-    let others = $state.raw<OthersTyping | null>(null);
+    let others = $state.raw<RemoteTyping | null>(null);
     const begin = ({ TextEditor: Editor, notePage, othersTyping }: Awaited<ReturnType<typeof textEditor>>): void => {
       if (gone) return;
       page = notePage({
@@ -103,7 +103,7 @@
         attach,
         tell: (words) => notify('info', words),
       });
-      others = othersTyping((at) => (live.cursor = at === null ? null : keptOffset(entry.text, at)));
+      others = othersTyping((at) => (live.cursor = at === null ? null : storedOffset(entry.text, at)));
       editor = new Editor({
         parent,
         label: t('textOf', { key: visible(entry.key) }),
@@ -114,7 +114,7 @@
         onUndo: () => turned(entry.undo()),
         onRedo: () => turned(entry.redo()),
         onSave: () => void entry.save(),
-        beside: others.extension,
+        remoteTyping: others.extension,
         onLeave: () => document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus(),
       });
       onReady?.(editor);
@@ -134,7 +134,7 @@
         page: language === 'markdown' && note.isPage ? page : null,
       });
     });
-    $effect(() => editor?.mark(faultAt));
+    $effect(() => editor?.markError(faultAt));
     $effect(() =>
       others?.show(
         live.marks.map((mark) => ({

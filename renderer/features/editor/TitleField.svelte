@@ -5,7 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import type { Entry } from './entry.svelte.ts';
-  import { nameFault } from '../../client/key-name.ts';
+  import { validateName } from '../../client/key-name.ts';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
 
@@ -30,7 +30,7 @@
     const title = typed?.trim() ?? '';
     typed = null;
     if (title === entry.key || title === '') return;
-    const why = nameFault('key', title) ?? (await moved(title));
+    const why = validateName('key', title) ?? (await moved(title));
     if (why === null) return;
     notify('error', why);
     typed = title;
@@ -42,7 +42,7 @@
   /** @returns an error message, or `null` on success. */
   async function moved(title: string): Promise<string | null> {
     const { bucket, key } = entry;
-    return (await app.moves.go({ bucket, key, isFolder: false }, { bucket, key: title }))
+    return (await app.moves.move({ bucket, key, isFolder: false }, { bucket, key: title }))
       ? null
       : (app.moves.error ?? t('renameFailed'));
   }

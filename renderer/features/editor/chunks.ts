@@ -7,13 +7,13 @@ export const textEditor = chunk(async () => {
   const [{ TextEditor }, { notePage }, { othersTyping }] = await Promise.all([
     import('./codemirror.ts'),
     import('../notes/page.ts'),
-    import('./others-typing.ts'),
+    import('./remote-typing.ts'),
   ]);
   return { TextEditor, notePage, othersTyping };
 });
 
 /** Prefetches the editors when the window is idle, so that opening a key does not wait for code. */
-export function fetchEditors(): void {
+export function prefetchEditors(): void {
   const fetchAll = (): void => {
     // Opening a key retries a failed import and reports the error.
     for (const load of [textEditor, noteBar, formArea]) void Promise.resolve(load()).catch(() => undefined);

@@ -34,14 +34,14 @@ import { tags } from '@lezer/highlight';
 import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
 import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
-import { shownOffset, shownSplices, toKept, toShown } from '../text/line-ends.ts';
+import { shownOffset, shownSplices, toStored, toShown } from '../text/line-endings.ts';
 import FindBar from './FindBar.svelte';
-import { firstPlaceOf, TextFind } from './text-find.svelte.ts';
+import { firstMatchOf, TextFind } from './text-find.svelte.ts';
 import { markdownSupport } from '../notes/editor-syntax.ts';
 import { t } from './messages.ts';
 
 /** The text after an undo or redo, and the offset of the change. */
-export interface Turn {
+export interface UndoResult {
   readonly text: string;
   readonly at: number;
 }
@@ -52,12 +52,12 @@ export interface TextEditorOptions {
   /** `typing` is true if the edit continues where the previous one ended. */
   readonly onEdit: (changes: Changes, typing: boolean) => void;
   /** Returns `undefined` if there is nothing to undo. */
-  readonly onUndo: () => Turn | undefined;
-  readonly onRedo: () => Turn | undefined;
+  readonly onUndo: () => UndoResult | undefined;
+  readonly onRedo: () => UndoResult | undefined;
   readonly onSave: () => void;
   readonly onLeave: () => void;
   /** An extension that draws other people's typing. */
-  readonly beside: Extension;
+  readonly remoteTyping: Extension;
 }
 
 export interface TextEditorState {
@@ -85,17 +85,17 @@ export class TextEditor {
     return () => void unmount(bar);
   });
   #shown: TextEditorState = { text: '', language: 'text', readOnly: false, page: null };
-  #telling = true;
+  #reportsEdits = true;
   /** The offset and time of the last edit's end. */
-  #typed = { at: -1, ms: 0 };
+  #lastEdit = { at: -1, ms: 0 };
   /** Caches `doc.toString()`, which is slow for long texts. */
-  #made: { readonly doc: Text; readonly text: string } | undefined;
+  #cachedText: { readonly doc: Text; readonly text: string } | undefined;
 
   constructor(options: TextEditorOptions) {
     this.#view = new EditorView({
       parent: options.parent,
       state: EditorState.create({
-        extensions: [this.#language.of(source), this.#fixed(options), this.#readOnly.of([])],
+        extensions: [this.#language.of(source), this.#baseExtensions(options), this.#readOnly.of([])],
       }),
     });
   }
@@ -117,9 +117,9 @@ export class TextEditor {
     if (next.text === before) return;
     const { state } = this.#view;
     const changes = state.changes([...shownSplices(this.#text(), toShown(next.text))]);
-    this.#telling = false;
-    this.#view.dispatch({ changes, selection: laidOver(state, changes) });
-    this.#telling = true;
+    this.#reportsEdits = false;
+    this.#view.dispatch({ changes, selection: mapSelection(state, changes) });
+    this.#reportsEdits = true;
     // Without this, a busy computer briefly shows raw Markdown before formatting it.
     if (before === '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
   }
@@ -146,13 +146,13 @@ export class TextEditor {
 
   /** Selects and scrolls to the first search word that occurs in the text. */
   reveal(words: string): void {
-    const place = firstPlaceOf(this.#view.state, words);
+    const place = firstMatchOf(this.#view.state, words);
     if (place === undefined) return;
     this.#view.dispatch({
       selection: { anchor: place.from, head: place.to },
       effects: EditorView.scrollIntoView(place.from, { y: 'center' }),
     });
-    keepInSight(this.#view);
+    keepInView(this.#view);
   }
 
   /** Opens the find bar with the selected text. */
@@ -161,8 +161,8 @@ export class TextEditor {
   }
 
   /** Underlines a syntax error; `null` clears the mark. */
-  mark(at: number | null): void {
-    this.#view.dispatch({ effects: markFault.of(at === null ? null : shownOffset(this.#shown.text, at)) });
+  markError(at: number | null): void {
+    this.#view.dispatch({ effects: setErrorOffset.of(at === null ? null : shownOffset(this.#shown.text, at)) });
   }
 
   goTo(at: number): void {
@@ -176,28 +176,28 @@ export class TextEditor {
   }
 
   /** Reports a user's edit as changes to the owner's text. */
-  #tell(update: ViewUpdate, onEdit: TextEditorOptions['onEdit']): void {
+  #reportEdit(update: ViewUpdate, onEdit: TextEditorOptions['onEdit']): void {
     const splices: Splice[] = [];
     update.changes.iterChanges(
       (from, to, _from, _to, inserted) => void splices.push({ from, to, insert: inserted.toString() }),
     );
-    const changes = toKept(this.#shown.text, splices);
-    const typing = this.#goesOn(update, splices);
+    const changes = toStored(this.#shown.text, splices);
+    const typing = this.#continuesTyping(update, splices);
     this.#shown = { ...this.#shown, text: apply(this.#shown.text, changes) };
     onEdit(changes, typing);
   }
 
-  #goesOn({ transactions }: ViewUpdate, [splice, ...others]: readonly Splice[]): boolean {
-    const { at, ms } = this.#typed;
+  #continuesTyping({ transactions }: ViewUpdate, [splice, ...others]: readonly Splice[]): boolean {
+    const { at, ms } = this.#lastEdit;
     const last = transactions.at(-1);
     if (splice === undefined || last === undefined) return false;
     const now = last.annotation(Transaction.time) ?? 0;
-    this.#typed = { at: splice.from + splice.insert.length, ms: now };
+    this.#lastEdit = { at: splice.from + splice.insert.length, ms: now };
     const isTyping = last.isUserEvent('input.type') || last.isUserEvent('delete');
     return isTyping && others.length === 0 && now - ms < TYPING_MS && at >= splice.from && at <= splice.to;
   }
 
-  #turn(turn: () => Turn | undefined): boolean {
+  #applyUndo(turn: () => UndoResult | undefined): boolean {
     const turned = turn();
     if (turned === undefined) return true;
     this.show({ ...this.#shown, text: turned.text });
@@ -207,13 +207,13 @@ export class TextEditor {
 
   #text(): string {
     const { doc } = this.#view.state;
-    if (this.#made?.doc !== doc) this.#made = { doc, text: doc.toString() };
-    return this.#made.text;
+    if (this.#cachedText?.doc !== doc) this.#cachedText = { doc, text: doc.toString() };
+    return this.#cachedText.text;
   }
 
-  #fixed({ label, onEdit, onUndo, onRedo, onSave, onLeave, beside }: TextEditorOptions): Extension {
-    const undo = (): boolean => this.#turn(onUndo);
-    const redo = (): boolean => this.#turn(onRedo);
+  #baseExtensions({ label, onEdit, onUndo, onRedo, onSave, onLeave, remoteTyping }: TextEditorOptions): Extension {
+    const undo = (): boolean => this.#applyUndo(onUndo);
+    const redo = (): boolean => this.#applyUndo(onRedo);
     return [
       nonceExtension(),
       highlightSpecialChars(),
@@ -223,12 +223,12 @@ export class TextEditor {
       EditorView.lineWrapping,
       placeholder(t('placeholder')),
       theme,
-      faultMark,
-      beside,
+      errorMark,
+      remoteTyping,
       this.#find.extension,
       EditorView.contentAttributes.of({ 'aria-label': label, 'data-testid': 'editor-text', tabindex: '0' }),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged && this.#telling) this.#tell(update, onEdit);
+        if (update.docChanged && this.#reportsEdits) this.#reportEdit(update, onEdit);
       }),
       // The system's Edit menu sends this event instead of a keystroke.
       EditorView.domEventHandlers({
@@ -238,7 +238,7 @@ export class TextEditor {
         { key: 'Mod-s', preventDefault: true, run: () => (onSave(), true) },
         { key: 'Escape', run: (view) => (view.contentDOM.blur(), onLeave(), true) },
         indentWithTab,
-        ...turningKeys(undo, redo),
+        ...undoKeys(undo, redo),
         ...defaultKeymap,
       ]),
     ];
@@ -246,7 +246,7 @@ export class TextEditor {
 }
 
 /** Keeps the selection centred until the user interacts. Pictures above it load late and would push it out of view. */
-function keepInSight(view: EditorView): void {
+function keepInView(view: EditorView): void {
   const end = new AbortController();
   const options = { capture: true, passive: true, signal: end.signal };
   // A picture's height is known only after layout.
@@ -261,7 +261,7 @@ function keepInSight(view: EditorView): void {
 }
 
 /** Maps the selection through remote changes. A cursor stays in its line when a line is inserted directly above. */
-function laidOver({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
+function mapSelection({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
   const at = (place: number): number =>
     changes.mapPos(place, place < doc.length && place === doc.lineAt(place).from ? 1 : -1);
   return EditorSelection.create(
@@ -270,7 +270,7 @@ function laidOver({ doc, selection }: EditorState, changes: ChangeSet): EditorSe
   );
 }
 
-function turningKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding[] {
+function undoKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding[] {
   return [
     { key: 'Mod-z', run: undo, preventDefault: true },
     { key: 'Mod-y', mac: 'Mod-Shift-z', run: redo, preventDefault: true },
@@ -278,13 +278,13 @@ function turningKeys(undo: () => boolean, redo: () => boolean): readonly KeyBind
   ];
 }
 
-const markFault = StateEffect.define<number | null>();
+const setErrorOffset = StateEffect.define<number | null>();
 
 /** Marks one character; at the end of the text, the last one. */
-const faultMark = StateField.define<DecorationSet>({
+const errorMark = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, state }) {
-    const effect = effects.find((one) => one.is(markFault));
+    const effect = effects.find((one) => one.is(setErrorOffset));
     if (effect === undefined) return marks.map(changes);
     const { length } = state.doc;
     if (effect.value === null || length === 0) return Decoration.none;

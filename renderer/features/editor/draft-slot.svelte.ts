@@ -3,7 +3,7 @@
  * same key do not overwrite each other. The item of a closed window is adopted by the next window, and is removed only
  * after that window has stored, saved or discarded its content.
  */
-import type { WindowLife } from '../../client/window-life.ts';
+import type { WindowPresence } from '../../client/window-presence.ts';
 import { itemsIn, parseDraft, removeIfUnchanged } from './drafts.ts';
 import type { DraftFormat, DraftStorage, StoredItem } from './drafts.ts';
 
@@ -11,7 +11,7 @@ const DEBOUNCE_MS = 250;
 
 interface SlotOptions<T> {
   readonly storage: DraftStorage;
-  readonly life: Pick<WindowLife, 'id' | 'living'>;
+  readonly life: Pick<WindowPresence, 'id' | 'openWindowIds'>;
   readonly format: DraftFormat<T>;
   readonly prefix: string;
   /** Separates slots of the same window. Without it, a slot continues the draft of its predecessor. */
@@ -47,7 +47,7 @@ export class DraftSlot<T> {
   /** Takes over at most `max` drafts of closed windows. */
   async adopt(max = Infinity): Promise<readonly T[]> {
     const { storage, life, format, prefix } = this.#options;
-    const living = [...(await life.living())];
+    const living = [...(await life.openWindowIds())];
     const found = itemsIn(storage, prefix)
       .filter(({ item }) => !living.some((id) => item.startsWith(prefix + id)))
       .flatMap((item) => {

@@ -134,7 +134,7 @@ export class EntryDraft {
   #newSlot(): DraftSlot<Draft> {
     const { app, name } = this.#context;
     const prefix = textPrefix(app.status?.team?.teamId ?? '', name());
-    return new DraftSlot({ storage: localStorage, life: app.life, format: TEXT_FORMAT, prefix });
+    return new DraftSlot({ storage: localStorage, life: app.presence, format: TEXT_FORMAT, prefix });
   }
 
   #remove(): void {

@@ -4,7 +4,7 @@ import { CallError, messageOf } from '../../client/client.ts';
 import { merged, readOrBegin } from '../../client/reading.ts';
 import type { KeyKind } from '../../context/overlays.svelte.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
-import { unreadWords, type Unread } from '../copies/unread.ts';
+import { unreadableText, type Unreadable } from '../copies/unreadable.ts';
 import { templateOf, typeOf } from '../forms/templates.ts';
 import type { ClosedEntry } from './closed-entries.ts';
 import type { EntryContext } from './entry-context.ts';
@@ -28,7 +28,7 @@ export class EntryOpening {
   readonly load = oneAtATime(() => this.#load());
   error = $state<string | null>(null);
   /** Set if the read failed only because the devices with the key are offline. */
-  offline = $state.raw<Unread | null>(null);
+  offline = $state.raw<Unreadable | null>(null);
   /** Whether the local copy is shown while other devices are still being queried. */
   isConfirming = $state(false);
   /** The kind chosen for a new key; `null` if the key existed or was opened by name. */
@@ -55,7 +55,7 @@ export class EntryOpening {
       if (this.isConfirming) await remote.refresh().finally(() => (this.isConfirming = false));
     } catch (error) {
       this.offline =
-        (error instanceof CallError ? unreadWords(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
+        (error instanceof CallError ? unreadableText(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
       this.error = this.offline?.text ?? messageOf(error);
     }
   }
@@ -65,21 +65,21 @@ export class EntryOpening {
     // The read must include the closed entry's running save, which a prefetched read may lack.
     if (previous !== undefined) await previous.saving.lastSave;
     const reader = previous === undefined ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;
-    return merged(app.client, name(), await readOrBegin(reader, name(), app.overlays.isBegun(name())));
+    return merged(app.client, name(), await readOrBegin(reader, name(), app.overlays.isNewKey(name())));
   }
 
   /** Starts a new key as the kind that the user chose. An existing value or draft takes precedence. */
   #applyTemplate(): void {
     const { app, name, text, saving, draft } = this.#context;
-    const begun = app.overlays.takeKind(name());
+    const begun = app.overlays.takeNewKey(name());
     if (begun === null || text.current !== null || text.dirty) return;
-    const { kind, isWanted } = begun;
+    const { kind, savesAtOnce } = begun;
     this.startedAs = kind;
     text.showTemplate(
       { text: begun.text ?? templateOf(kind).text, contentType: typeOf(kind, text.contentType) },
-      isWanted,
+      savesAtOnce,
     );
-    saving.setMustExist(isWanted);
-    if (isWanted) draft.storeSoon();
+    saving.setMustExist(savesAtOnce);
+    if (savesAtOnce) draft.storeSoon();
   }
 }

@@ -1,6 +1,6 @@
 /** Saves an open key, automatically or on request, and retries until the save succeeds. */
 import type { WriteResult } from '../../../main/contract/index.ts';
-import { jsonFault, languageOf } from '../../../main/shared/content-type.ts';
+import { jsonErrorOf, languageOf } from '../../../main/shared/content-type.ts';
 import { messageOf } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { declaredAs } from '../../client/sibling.ts';
@@ -55,7 +55,7 @@ export class EntrySaving {
   }
 
   get #syntaxError(): string | null {
-    return languageOf(this.#text.contentType) === 'json' ? jsonFault(this.#text.text) : null;
+    return languageOf(this.#text.contentType) === 'json' ? jsonErrorOf(this.#text.text) : null;
   }
 
   get #isUnsaved(): boolean {
@@ -136,7 +136,7 @@ export class EntrySaving {
   }
 
   async save(): Promise<void> {
-    this.#text.body.pause();
+    this.#text.body.endUndoStep();
     this.jsonError = this.#syntaxError;
     if (this.jsonError !== null) return;
     // Saving a new key without edits creates it.
@@ -209,7 +209,7 @@ export class EntrySaving {
     const put = { ...name(), value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
     this.runningText = text;
     this.unconfirmed = { text, contentType };
-    this.#text.body.keep();
+    this.#text.body.markSaving();
     try {
       // Turns on automatic merging for a new bucket. If that fails, its conflicts are left to people.
       if (context === '') await app.beginBucket(put.bucket).catch(() => undefined);

@@ -17,7 +17,7 @@ import { newest } from '../../client/sibling.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { KeyKind } from '../../context/overlays.svelte.ts';
 import { savedState } from '../copies/saved-state.ts';
-import type { Unread } from '../copies/unread.ts';
+import type { Unreadable } from '../copies/unreadable.ts';
 import type { ClosedEntries } from './closed-entries.ts';
 import type { InvalidInput } from './drafts.ts';
 import type { EntryContext } from './entry-context.ts';
@@ -60,14 +60,14 @@ export class Entry {
   /** A key is also read-only while it moves: edits would stay behind under the old name. */
   readonly readOnly = $derived.by(() => !this.#text.isEditable || this.#app.moves.isMoving(this));
   readonly canSave = $derived.by(
-    () => !this.readOnly && !this.saving && this.heldBack === null && (this.dirty || this.isNew),
+    () => !this.readOnly && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
   );
   readonly saved = $derived.by(() =>
     savedState({
       saving: this.saving,
       failed: this.saveError !== null,
       dirty: this.dirty,
-      isOwed: this.#saving.needsSave && this.#saving.canAutosave,
+      needsSave: this.#saving.needsSave && this.#saving.canAutosave,
       isNew: this.isNew,
       copies: this.#copies.all,
       copiesWanted: this.#copies.placement?.primaries.length ?? this.#app.copiesByDefault,
@@ -160,7 +160,7 @@ export class Entry {
     return this.#opening.error;
   }
 
-  get offline(): Unread | null {
+  get offline(): Unreadable | null {
     return this.#opening.offline;
   }
 
@@ -224,11 +224,11 @@ export class Entry {
     return this.draft.isRestored;
   }
 
-  get heldBack(): string | null {
+  get invalidReason(): string | null {
     return this.#text.invalidReason;
   }
 
-  set heldBack(reason: string | null) {
+  set invalidReason(reason: string | null) {
     this.#text.setInvalidReason(reason);
     if (reason === null) this.#saving.scheduleSoon();
   }
@@ -268,7 +268,7 @@ export class Entry {
   }
 
   endUndoStep(): void {
-    this.#text.body.pause();
+    this.#text.body.endUndoStep();
   }
 
   /** Undoes the user's last edit, never someone else's. @returns its offset, or `undefined` if there is none. */
@@ -282,7 +282,7 @@ export class Entry {
 
   setContentType(contentType: string): void {
     this.#text.setContentType(contentType);
-    this.heldBack = null;
+    this.invalidReason = null;
     this.#onEdit();
   }
 

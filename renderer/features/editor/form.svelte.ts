@@ -5,10 +5,10 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { FieldMemory, type ShownField } from '../forms/field-memory.ts';
 import { renameField, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
-import { withKept, type ChecklistItem } from '../forms/checklist.ts';
+import { reuseUnchanged, type ChecklistItem } from '../forms/checklist.ts';
 import { offsetOf, type FormPlace } from '../forms/places.ts';
 import { shapeOf, type Shape } from '../forms/shape.ts';
-import { withStaying } from '../forms/staying.ts';
+import { keepFocusedRow } from '../forms/focused-row.ts';
 import { NO_MARKS, type FormMarks } from '../text/form-marks.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import type { InvalidInput } from './drafts.ts';
@@ -23,7 +23,7 @@ export type FormEntry = Pick<
   | 'contentType'
   | 'readOnly'
   | 'binary'
-  | 'heldBack'
+  | 'invalidReason'
   | 'edit'
   | 'endUndoStep'
   | 'undo'
@@ -36,14 +36,14 @@ export type FormEntry = Pick<
 >;
 
 /** Text in an input that is not a valid value. */
-export interface Held {
+export interface InvalidText {
   readonly typed: string;
   readonly why: string;
   readonly field?: string;
 }
 
 /** The part of live typing that a form uses. */
-export interface FormCompany {
+export interface FormCollaborators {
   readonly formMarks: FormMarks;
   readonly hasOthers: boolean;
   cursor: number | null;
@@ -53,19 +53,19 @@ const ID_LENGTH = 10;
 
 export class Form {
   readonly entry: FormEntry;
-  readonly #company: FormCompany | undefined;
+  readonly #collaborators: FormCollaborators | undefined;
   readonly #memory = new FieldMemory();
   /** Incremented when the user chooses a field's kind, which can change without the text changing. */
-  #chosen = $state(0);
+  #kindChanges = $state(0);
   /** The view that the user chose. A text without a form is always shown as source. */
   #view = $state<'form' | 'source' | null>(null);
   /** The latest announcement for screen readers. */
-  said = $state('');
+  announcement = $state('');
   hidesDone = $state(false);
-  readonly #held = new SvelteMap<string, Held>();
+  readonly #invalid = new SvelteMap<string, InvalidText>();
   /** The items of the last parse. */
   #items: readonly ChecklistItem[] = [];
-  #before: Shape['form'] = 'none';
+  #lastShape: Shape['form'] = 'none';
   /** The focused item and field. They stay on screen when someone else removes them, but not when the user does. */
   #item = $state<string | null>(null);
   #field = $state<string | null>(null);
@@ -75,46 +75,46 @@ export class Form {
 
   readonly isJson = $derived.by(() => languageOf(this.entry.contentType) === 'json' && !this.entry.binary);
   readonly shape = $derived.by(() => {
-    const shape = this.isJson ? shapeOf(this.entry.text, this.#before) : null;
-    this.#before = shape?.form ?? 'none';
+    const shape = this.isJson ? shapeOf(this.entry.text, this.#lastShape) : null;
+    this.#lastShape = shape?.form ?? 'none';
     if (shape?.form !== 'checklist') return shape;
-    this.#items = withKept(this.#items, shape.items);
+    this.#items = reuseUnchanged(this.#items, shape.items);
     return { ...shape, items: this.#items };
   });
   readonly hasForm = $derived(this.shape !== null && (this.shape.form !== 'none' || this.shape.is === 'blank'));
-  readonly view = $derived.by(() => (this.hasForm && (this.#view ?? this.#first) === 'form' ? 'form' : 'source'));
+  readonly view = $derived.by(() => (this.hasForm && (this.#view ?? this.#initialView) === 'form' ? 'form' : 'source'));
 
-  constructor(entry: FormEntry, company?: FormCompany) {
+  constructor(entry: FormEntry, company?: FormCollaborators) {
     this.entry = entry;
-    this.#company = company;
+    this.#collaborators = company;
   }
 
   /** Other people's unsaved edits and cursors. */
   get marks(): FormMarks {
-    return this.#company?.formMarks ?? NO_MARKS;
+    return this.#collaborators?.formMarks ?? NO_MARKS;
   }
 
   /** Publishes the cursor as an offset in the text; `null` if it is outside the form. */
-  stand(at: { readonly place: FormPlace; readonly caret: number } | null): void {
-    if (this.#company === undefined) return;
-    this.#company.cursor =
-      at === null || !this.#company.hasOthers ? null : (offsetOf(this.entry.text, at.place, at.caret) ?? null);
+  publishCursor(at: { readonly place: FormPlace; readonly caret: number } | null): void {
+    if (this.#collaborators === undefined) return;
+    this.#collaborators.cursor =
+      at === null || !this.#collaborators.hasOthers ? null : (offsetOf(this.entry.text, at.place, at.caret) ?? null);
   }
 
   /** Records the focused item or field. Unlike the published cursor, it stays set while the window is inactive. */
-  writeIn(place: FormPlace | null): void {
+  setFocus(place: FormPlace | null): void {
     this.#item = place !== null && 'item' in place ? place.item : null;
     this.#field = place !== null && 'field' in place ? place.field : null;
   }
 
-  get #first(): 'form' | 'source' {
+  get #initialView(): 'form' | 'source' {
     return this.entry.startedAs === 'json' ? 'source' : 'form';
   }
 
   /** @returns false if the text has no form, or if switching would lose an invalid input. */
   show(view: 'form' | 'source'): boolean {
     if (view === this.view) return true;
-    if (this.entry.heldBack !== null || (view === 'form' && !this.hasForm)) return false;
+    if (this.entry.invalidReason !== null || (view === 'form' && !this.hasForm)) return false;
     this.#view = view;
     return true;
   }
@@ -129,28 +129,28 @@ export class Form {
     const { entry } = this;
     const after = entry.readOnly ? entry.text : change(entry.text);
     if (after === entry.text) return;
-    this.writeIn(null);
+    this.setFocus(null);
     entry.edit(after, what, typing);
   }
 
   /** Applies a one-click edit and saves it immediately. */
-  choose(what: string, change: (source: string) => string): void {
+  editAndSave(what: string, change: (source: string) => string): void {
     this.edit(what, change);
     this.entry.autosaveNow();
   }
 
   /** The visible items, plus the focused one if someone else has removed it. */
   shownItems(items: readonly ChecklistItem[]): readonly ChecklistItem[] {
-    this.#itemRows = withStaying(this.#itemRows, items, this.#item ?? undefined);
+    this.#itemRows = keepFocusedRow(this.#itemRows, items, this.#item ?? undefined);
     return this.hidesDone ? this.#itemRows.filter(({ key, done }) => !done || key === this.#item) : this.#itemRows;
   }
 
   /** The fields in their on-screen order and kinds, plus the focused one if someone else has removed it. */
   shownFields(fields: readonly RecordField[]): readonly ShownField[] {
-    void this.#chosen;
+    void this.#kindChanges;
     const shown = this.#memory.show(fields);
     const isThere = shown.some(({ name }) => name === this.#field);
-    this.#fieldRows = withStaying(
+    this.#fieldRows = keepFocusedRow(
       this.#fieldRows,
       shown,
       isThere ? undefined : this.#fieldRows.find(({ name }) => name === this.#field)?.key,
@@ -159,44 +159,44 @@ export class Form {
   }
 
   /** Changes a field's kind. `change` converts its value. */
-  turnField(name: string, kind: FieldKind, change: (source: string) => string): void {
+  changeKind(name: string, kind: FieldKind, change: (source: string) => string): void {
     this.#memory.choose(name, kind);
     this.edit('fields', change);
-    this.#chosen += 1;
+    this.#kindChanges += 1;
   }
 
   renameField(place: string, name: string, next: string): void {
     this.#memory.rename(name, next);
-    for (const [at, held] of this.#held) if (held.field === name) this.#held.set(at, { ...held, field: next });
-    if (this.entry.heldBack !== null) this.#storeInvalidInputs();
+    for (const [at, held] of this.#invalid) if (held.field === name) this.#invalid.set(at, { ...held, field: next });
+    if (this.entry.invalidReason !== null) this.#storeInvalidInputs();
     this.edit(place, (source) => renameField(source, name, next), true);
   }
 
-  pause(): void {
+  endUndoStep(): void {
     this.entry.endUndoStep();
   }
 
   /** Discards invalid inputs if there are any, and otherwise undoes the last edit. */
   undo(): boolean {
-    if (this.entry.heldBack === null) return this.#turned(this.entry.undo(), t('undone'));
-    this.release(...this.#held.keys());
-    this.said = t('undone');
+    if (this.entry.invalidReason === null) return this.#announceUndo(this.entry.undo(), t('undone'));
+    this.clearInvalid(...this.#invalid.keys());
+    this.announcement = t('undone');
     return true;
   }
 
   redo(): boolean {
-    return this.#turned(this.entry.redo(), t('redone'));
+    return this.#announceUndo(this.entry.redo(), t('redone'));
   }
 
-  heldAt(place: string): Held | undefined {
-    return this.entry.heldBack === null ? undefined : this.#held.get(place);
+  invalidAt(place: string): InvalidText | undefined {
+    return this.entry.invalidReason === null ? undefined : this.#invalid.get(place);
   }
 
   /** Keeps an invalid input, which blocks saving until it is released. */
-  hold(place: string, typed: string, why: string, field?: string): void {
-    if (this.entry.heldBack === null) this.#held.clear();
-    this.#held.set(place, { typed, why, ...(field !== undefined && { field }) });
-    this.entry.heldBack = why;
+  setInvalid(place: string, typed: string, why: string, field?: string): void {
+    if (this.entry.invalidReason === null) this.#invalid.clear();
+    this.#invalid.set(place, { typed, why, ...(field !== undefined && { field }) });
+    this.entry.invalidReason = why;
     this.#storeInvalidInputs();
   }
 
@@ -204,7 +204,7 @@ export class Form {
    * Puts the draft's invalid inputs back into their fields.
    * @returns the inputs whose field no longer exists. They do not block saving.
    */
-  takeUp(fields: readonly ShownField[]): readonly InvalidInput[] {
+  restoreInvalid(fields: readonly ShownField[]): readonly InvalidInput[] {
     // The missing fields may exist in another sibling.
     if (this.entry.readOnly) return [];
     const { invalidInputs } = this.entry;
@@ -212,28 +212,28 @@ export class Form {
     for (const { field, part, typed, why } of invalidInputs) {
       // eslint-disable-next-line ringleaf/no-bare-text -- The id of an input, never displayed.
       const place = `${part} of ${keys.get(field)}`;
-      if (keys.has(field) && this.heldAt(place)?.typed !== typed) this.hold(place, typed, why, field);
+      if (keys.has(field) && this.invalidAt(place)?.typed !== typed) this.setInvalid(place, typed, why, field);
     }
-    const lost = [...this.#held].flatMap(([place, { field }]) =>
+    const lost = [...this.#invalid].flatMap(([place, { field }]) =>
       field === undefined || keys.has(field) ? [] : [place],
     );
-    if (this.entry.heldBack === null) this.entry.storeInvalidInputs([]);
-    else if (lost.length > 0) this.release(...lost);
+    if (this.entry.invalidReason === null) this.entry.storeInvalidInputs([]);
+    else if (lost.length > 0) this.clearInvalid(...lost);
     return invalidInputs.filter(({ field }) => !keys.has(field));
   }
 
   #storeInvalidInputs(): void {
     this.entry.storeInvalidInputs(
-      [...this.#held].flatMap(([place, { typed, why, field }]) =>
+      [...this.#invalid].flatMap(([place, { typed, why, field }]) =>
         field === undefined ? [] : [{ field, part: place.slice(0, place.indexOf(' ')), typed, why }],
       ),
     );
   }
 
-  release(...places: readonly string[]): void {
-    for (const place of places) this.#held.delete(place);
-    if (this.entry.heldBack === null) return;
-    this.entry.heldBack = [...this.#held.values()].at(-1)?.why ?? null;
+  clearInvalid(...places: readonly string[]): void {
+    for (const place of places) this.#invalid.delete(place);
+    if (this.entry.invalidReason === null) return;
+    this.entry.invalidReason = [...this.#invalid.values()].at(-1)?.why ?? null;
     this.#storeInvalidInputs();
   }
 
@@ -243,10 +243,10 @@ export class Form {
     return [...bytes].map((byte) => (byte % 36).toString(36)).join('');
   }
 
-  #turned(at: number | undefined, said: string): boolean {
+  #announceUndo(at: number | undefined, said: string): boolean {
     if (at === undefined) return false;
-    this.writeIn(null);
-    this.said = said;
+    this.setFocus(null);
+    this.announcement = said;
     return true;
   }
 }

@@ -4,7 +4,7 @@ import { essenceOf, guessContentType } from '../../../main/shared/content-type.t
 import { NOTHING_READ } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { EditedText } from '../text/edited-text.svelte.ts';
-import { joinedChoice, joinedText } from '../text/joining.ts';
+import { mergeValue, mergeText } from '../text/merge-text.ts';
 import type { Draft, InvalidInput } from './drafts.ts';
 import { splitBom } from './was-saved.ts';
 
@@ -136,11 +136,11 @@ export class KeyText {
     const remote = asText(only);
     if (remote.value === null || remote.encoding !== 'utf8') return false;
     const [bom, theirs] = splitBom(remote.value);
-    const contentType = joinedChoice(this.#savedType, this.contentType, remote.contentType);
+    const contentType = mergeValue(this.#savedType, this.contentType, remote.contentType);
     if (contentType === undefined) return false;
     const { savedText: common, text: mine } = this;
     const merged =
-      joinedText({ common, mine, theirs, contentType }) ??
+      mergeText({ common, mine, theirs, contentType }) ??
       collaborators?.interleave(only.writtenBy, common, mine, theirs);
     if (merged === undefined) return false;
     this.body.receive({ common, theirs, contentType }, merged);

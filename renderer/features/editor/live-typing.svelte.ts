@@ -9,9 +9,17 @@ import type { TypingWindow, Unsaved } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../text/form-marks.ts';
 import { marksOf, type Mark } from '../text/marks.ts';
-import { isShared, woven } from '../text/one-line.ts';
+import { needsTurns, interleave } from '../text/interleave.ts';
 import { ALL_KEYS, idOf, TypingChannel, type TypingPorts } from '../text/typing-channel.svelte.ts';
-import { NOTHING_TYPED, textsOf, typedOver, unsavedOf, wasTold, withSaved, type SavedText } from '../text/unsaved.ts';
+import {
+  NOTHING_TYPED,
+  textsOf,
+  rebaseTyping,
+  unsavedOf,
+  wasPublished,
+  withSaved,
+  type SavedText,
+} from '../text/unsaved.ts';
 import type { Entry } from './entry.svelte.ts';
 import type { Collaborators } from './key-text.svelte.ts';
 
@@ -98,7 +106,11 @@ export class LiveTyping implements Collaborators {
     return this.#channel.others.some(
       ({ window, member, unsaved }) =>
         window < this.#channel.window &&
-        isShared({ common: savedText, mine: text, contentType }, typedOver(this.#saved, unsaved, member), this.#isJson),
+        needsTurns(
+          { common: savedText, mine: text, contentType },
+          rebaseTyping(this.#saved, unsaved, member),
+          this.#isJson,
+        ),
     );
   }
 
@@ -106,10 +118,10 @@ export class LiveTyping implements Collaborators {
     const { key, contentType, draftRestored } = this.#entry;
     const other = this.#channel.others.find(
       (one) =>
-        one.member === by && one.key === key && wasTold(theirs, this.#saved, this.#received.get(idOf(one)) ?? []),
+        one.member === by && one.key === key && wasPublished(theirs, this.#saved, this.#received.get(idOf(one)) ?? []),
     );
     if (other === undefined || this.#unseen !== null || draftRestored) return undefined;
-    return woven({ common, mine, theirs, contentType }, this.#isJson, other.window < this.#channel.window);
+    return interleave({ common, mine, theirs, contentType }, this.#isJson, other.window < this.#channel.window);
   }
 
   /** Marks cannot be placed in a text that conflicts with the one the other windows have. */

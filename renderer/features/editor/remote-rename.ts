@@ -5,7 +5,7 @@
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import type { Client } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { writerOf, writerWords } from '../../client/writer.ts';
+import { writerOf, writerText } from '../../client/writer.ts';
 import type { EntryContext } from './entry-context.ts';
 
 /** A folder moves in batches, so a copy and its deletion are at most this many writes apart. */
@@ -44,7 +44,7 @@ export class RemoteRename {
     if (current === null || tombstone?.deleted !== true || others.length > 0 || app.moves.isMoving(name())) return;
     const copy = await findCopy(app.client, candidates, current, tombstone);
     if (copy === undefined || isClosed() || saving.isRunning || text.remoteVersion !== remoteVersion) return;
-    if (app.moves.follow(name(), copy.name, writerWords(writerOf(tombstone)))) onRenamed(copy.name, copy.read);
+    if (app.moves.follow(name(), copy.name, writerText(writerOf(tombstone)))) onRenamed(copy.name, copy.read);
   }
 }
 

@@ -2,7 +2,7 @@
 import type { KeyName, Params, PatchResult, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import type { Client } from '../../client/client.ts';
-import { putOrHere, rememberWrite } from '../../client/writing.ts';
+import { putWithFallback, rememberWrite } from '../../client/writing.ts';
 
 /** Runs the saves of one key in order. Concurrent saves would become siblings, a conflict between one's own edits. */
 export class SaveQueue {
@@ -38,7 +38,7 @@ export class IdempotentWriter {
   }
 
   put(params: Params<'put'>): Promise<WriteResult> {
-    return this.#withWriteId(params, (writeId) => putOrHere(this.#client, { writeId, ...params }));
+    return this.#withWriteId(params, (writeId) => putWithFallback(this.#client, { writeId, ...params }));
   }
 
   patch(params: Params<'patch'>): Promise<PatchResult> {

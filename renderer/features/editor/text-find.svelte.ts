@@ -16,11 +16,11 @@ import {
 import { Prec, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers, type Panel, type ViewUpdate } from '@codemirror/view';
 import { findPattern, replacementOf } from '../text/find-pattern.ts';
-import { unseenPlaces } from '../notes/unseen-places.ts';
+import { hiddenRanges } from '../notes/hidden-ranges.ts';
 import type { Place } from '../../../main/shared/links/relink.ts';
 
-export interface Sought {
-  readonly words: string;
+export interface FindQuery {
+  readonly text: string;
   readonly replacement: string;
   /** Match case, accents and punctuation exactly. */
   readonly isExact: boolean;
@@ -28,9 +28,9 @@ export interface Sought {
 }
 
 /** Matches are recounted at every keystroke, so counting stops here. */
-export const PLACES_MAX = 1_000;
+export const MATCHES_MAX = 1_000;
 /** A longer selection is not used as the query. */
-const PICKED_MAX = 100;
+const SELECTED_CHARS_MAX = 100;
 // eslint-disable-next-line ringleaf/no-bare-text -- CodeMirror's names of keymap scopes.
 const KEY_SCOPES = 'editor search-panel';
 
@@ -41,19 +41,19 @@ export class TextFind {
   readonly extension: Extension;
   readonly #showBar: ShowBar;
   #view: EditorView | undefined;
-  sought = $state.raw<Sought>({ words: '', replacement: '', isExact: false, isWhole: false });
-  #places = $state.raw<readonly Place[]>([]);
+  query = $state.raw<FindQuery>({ text: '', replacement: '', isExact: false, isWhole: false });
+  #matches = $state.raw<readonly Place[]>([]);
   #selected = $state.raw<Place>({ from: -1, to: -1 });
   isReadOnly = $state(false);
   /** How many matches the last "Replace all" replaced and skipped. Reset by the next change. */
   replaced = $state(0);
-  left = $state(0);
+  skipped = $state(0);
 
   constructor(showBar: ShowBar) {
     this.#showBar = showBar;
     const next = {
-      run: this.#while(findNext),
-      shift: this.#while(findPrevious),
+      run: this.#orOpen(findNext),
+      shift: this.#orOpen(findPrevious),
       scope: KEY_SCOPES,
       preventDefault: true,
     };
@@ -77,27 +77,27 @@ export class TextFind {
   }
 
   get count(): number {
-    return this.#places.length;
+    return this.#matches.length;
   }
 
   /** The 1-based index of the selected match, or 0 if none is selected. */
   get number(): number {
     const { from, to } = this.#selected;
-    return this.#places.findIndex((place) => place.from === from && place.to === to) + 1;
+    return this.#matches.findIndex((place) => place.from === from && place.to === to) + 1;
   }
 
   open(view: EditorView): boolean {
-    const picked = pickedWords(view.state);
+    const picked = selectedText(view.state);
     openSearchPanel(view);
-    this.#seek(view, picked === '' ? {} : { words: picked });
+    this.#setQuery(view, picked === '' ? {} : { text: picked });
     const field = view.dom.querySelector<HTMLInputElement>('[main-field]');
     field?.focus();
     field?.select();
     return true;
   }
 
-  seek(change: Partial<Sought>): void {
-    if (this.#view !== undefined) this.#seek(this.#view, change);
+  setQuery(change: Partial<FindQuery>): void {
+    if (this.#view !== undefined) this.#setQuery(this.#view, change);
   }
 
   next(isBack = false): void {
@@ -110,13 +110,13 @@ export class TextFind {
 
   replaceAll(): void {
     if (this.#view === undefined || this.#view.state.readOnly) return;
-    const { places, left } = replacedIn(this.#view.state, this.sought);
+    const { places, left } = matchesToReplace(this.#view.state, this.query);
     if (places.length > 0)
       this.#view.dispatch({
-        changes: places.map(({ from, to }) => ({ from, to, insert: this.sought.replacement })),
+        changes: places.map(({ from, to }) => ({ from, to, insert: this.query.replacement })),
         userEvent: 'input.replace.all',
       });
-    [this.replaced, this.left] = [places.length, left];
+    [this.replaced, this.skipped] = [places.length, left];
   }
 
   close(): void {
@@ -124,20 +124,20 @@ export class TextFind {
   }
 
   /** Runs the editor's shortcuts for a key pressed in the bar. */
-  press(event: KeyboardEvent): boolean {
+  handleKey(event: KeyboardEvent): boolean {
     if (this.#view === undefined) return false;
     // An input has its own undo history.
     const isTurn = !(event.target instanceof HTMLInputElement) && runScopeHandlers(this.#view, event, 'editor');
     return isTurn || runScopeHandlers(this.#view, event, 'search-panel');
   }
 
-  #while(command: (view: EditorView) => boolean): (view: EditorView) => boolean {
-    return (view) => (searchPanelOpen(view.state) && this.sought.words !== '' ? command(view) : this.open(view));
+  #orOpen(command: (view: EditorView) => boolean): (view: EditorView) => boolean {
+    return (view) => (searchPanelOpen(view.state) && this.query.text !== '' ? command(view) : this.open(view));
   }
 
-  #seek(view: EditorView, change: Partial<Sought>): void {
-    this.sought = { ...this.sought, ...change };
-    const query = queryOf(this.sought);
+  #setQuery(view: EditorView, change: Partial<FindQuery>): void {
+    this.query = { ...this.query, ...change };
+    const query = queryOf(this.query);
     view.dispatch({ effects: setSearchQuery.of(query) });
     if (!query.valid || this.number > 0 || change.replacement !== undefined) return;
     const { state } = view;
@@ -156,31 +156,31 @@ export class TextFind {
     const dom = document.createElement('div');
     this.#view = view;
     const destroy = this.#showBar(dom, this);
-    this.#look(view.state);
+    this.#recount(view.state);
     return { dom, top: true, update: (update) => this.#follow(update), destroy };
   }
 
   #follow({ state, docChanged, selectionSet, transactions }: ViewUpdate): void {
     const isSought = transactions.some(({ effects }) => effects.some((effect) => effect.is(setSearchQuery)));
-    if (docChanged || isSought || state.readOnly !== this.isReadOnly) this.#look(state);
+    if (docChanged || isSought || state.readOnly !== this.isReadOnly) this.#recount(state);
     else if (selectionSet) this.#selected = state.selection.main;
   }
 
-  #look(state: EditorState): void {
-    this.#places = placesIn(state, this.sought, PLACES_MAX);
+  #recount(state: EditorState): void {
+    this.#matches = matchesIn(state, this.query, MATCHES_MAX);
     this.#selected = state.selection.main;
     this.isReadOnly = state.readOnly;
-    [this.replaced, this.left] = [0, 0];
+    [this.replaced, this.skipped] = [0, 0];
   }
 }
 
 /** Replaces the selected match unless it is hidden markup, then moves to the next match. */
 export function replaceSelected(view: EditorView): boolean {
-  return (isReadIn(view.state)(view.state.selection.main) ? replaceNext : findNext)(view);
+  return (isVisibleIn(view.state)(view.state.selection.main) ? replaceNext : findNext)(view);
 }
 
-function isReadIn(state: EditorState): (place: Place) => boolean {
-  const unseen = state.facet(unseenPlaces).flatMap((placesOf) => placesOf(state.doc.toString()));
+function isVisibleIn(state: EditorState): (place: Place) => boolean {
+  const unseen = state.facet(hiddenRanges).flatMap((placesOf) => placesOf(state.doc.toString()));
   return ({ from, to }) => !unseen.some((place) => from < place.to && place.from < to);
 }
 
@@ -189,31 +189,31 @@ function isReadIn(state: EditorState): (place: Place) => boolean {
  * `schon` also finds `schön`, which must not be replaced. If no match is spelt like the query, all visible ones are
  * chosen.
  */
-export function replacedIn(
+export function matchesToReplace(
   state: EditorState,
-  sought: Sought,
+  sought: FindQuery,
 ): { readonly places: readonly Place[]; readonly left: number } {
-  const found = placesIn(state, sought, state.doc.length + 1);
-  const read = found.length === 0 ? [] : found.filter(isReadIn(state));
+  const found = matchesIn(state, sought, state.doc.length + 1);
+  const read = found.length === 0 ? [] : found.filter(isVisibleIn(state));
   const plain = (text: string): string => text.normalize('NFC').toLowerCase();
-  const typed = plain(sought.words);
+  const typed = plain(sought.text);
   const spelt = read.filter(({ from, to }) => plain(state.sliceDoc(from, to)) === typed);
   const places = spelt.length === 0 ? read : spelt;
   return { places, left: found.length - places.length };
 }
 
-export function firstPlaceOf(state: EditorState, words: string): Place | undefined {
+export function firstMatchOf(state: EditorState, words: string): Place | undefined {
   // Vowel signs are combining marks and belong to the word.
   for (const [word] of words.matchAll(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)) {
-    const found = queryOf({ words: word, replacement: '', isExact: false, isWhole: false }).getCursor(state).next();
+    const found = queryOf({ text: word, replacement: '', isExact: false, isWhole: false }).getCursor(state).next();
     if (found.done === false) return found.value;
   }
   return undefined;
 }
 
-function queryOf({ words, replacement, isExact, isWhole }: Sought): SearchQuery {
+function queryOf({ text, replacement, isExact, isWhole }: FindQuery): SearchQuery {
   return new SearchQuery({
-    search: findPattern(words, { isExact }),
+    search: findPattern(text, { isExact }),
     replace: replacementOf(replacement),
     regexp: true,
     literal: true,
@@ -222,7 +222,7 @@ function queryOf({ words, replacement, isExact, isWhole }: Sought): SearchQuery 
   });
 }
 
-function placesIn(state: EditorState, sought: Sought, max: number): readonly Place[] {
+function matchesIn(state: EditorState, sought: FindQuery, max: number): readonly Place[] {
   const query = queryOf(sought);
   if (!query.valid) return [];
   const cursor = query.getCursor(state);
@@ -232,8 +232,8 @@ function placesIn(state: EditorState, sought: Sought, max: number): readonly Pla
   return places;
 }
 
-function pickedWords({ selection: { main }, doc }: EditorState): string {
-  const picked = main.empty || main.to - main.from > PICKED_MAX ? '' : doc.sliceString(main.from, main.to);
+function selectedText({ selection: { main }, doc }: EditorState): string {
+  const picked = main.empty || main.to - main.from > SELECTED_CHARS_MAX ? '' : doc.sliceString(main.from, main.to);
   return picked.includes('\n') ? '' : picked;
 }
 

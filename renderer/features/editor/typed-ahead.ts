@@ -11,7 +11,7 @@ import { t } from './messages.ts';
 const PAUSE_MS = 1_000;
 
 export class TypedAhead {
-  #taking: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
+  #capture: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
 
   /** Starts capturing keystrokes for this key's editor. */
   begin(name: KeyName): void {
@@ -24,20 +24,20 @@ export class TypedAhead {
     field.setAttribute('aria-label', t('textOf', { key: visible(name.key) }));
     field.addEventListener('keydown', (event) => {
       if (event.key === 'Escape') this.end();
-      else if (event.key === 'Tab') stay(event, field);
+      else if (event.key === 'Tab') captureTab(event, field);
     });
     document.body.append(field);
     field.focus({ preventScroll: true });
-    this.#taking = { name, field };
+    this.#capture = { name, field };
   }
 
   get hasFocus(): boolean {
-    return this.#taking !== undefined && document.activeElement === this.#taking.field;
+    return this.#capture !== undefined && document.activeElement === this.#capture.field;
   }
 
   /** Whether the user has typed into the hidden field, or does so within `PAUSE_MS`. */
-  async isWriting(): Promise<boolean> {
-    const field = this.#taking?.field;
+  async isTyping(): Promise<boolean> {
+    const field = this.#capture?.field;
     if (field === undefined || field.value !== '') return field !== undefined;
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(false), PAUSE_MS);
@@ -52,20 +52,20 @@ export class TypedAhead {
 
   /** Call if the key was created under a different name than requested. */
   rename(name: KeyName): void {
-    if (this.#taking !== undefined) this.#taking.name = name;
+    if (this.#capture !== undefined) this.#capture.name = name;
   }
 
   /** Stops capturing and returns the text, or `null` if nothing was being captured for this key. */
   take({ bucket, key }: KeyName): string | null {
-    const taking = this.#taking;
+    const taking = this.#capture;
     if (taking?.name.bucket !== bucket || taking.name.key !== key) return null;
     this.end();
     return taking.field.value;
   }
 
   end(): void {
-    this.#taking?.field.remove();
-    this.#taking = undefined;
+    this.#capture?.field.remove();
+    this.#capture = undefined;
   }
 }
 
@@ -73,7 +73,7 @@ export class TypedAhead {
  * Records Tab as a line break, which stands for the next field of a record. Leaving the hidden field would turn the
  * following keystrokes into shortcuts.
  */
-function stay(event: KeyboardEvent, field: HTMLTextAreaElement): void {
+function captureTab(event: KeyboardEvent, field: HTMLTextAreaElement): void {
   event.preventDefault();
   if (!event.shiftKey) field.setRangeText('\n', field.selectionStart, field.selectionEnd, 'end');
 }

@@ -5,9 +5,9 @@
   import type { KeyName, Sibling } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import { openFile, saveFile } from '../../ui/save-file.ts';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { fileAddress } from './fetch-file.ts';
-  import { kindWords } from './kinds.ts';
+  import { fileKindLabel } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { FileView } from './file-view.svelte.ts';
@@ -27,22 +27,22 @@
     client: app.client,
     addressOf: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
     save: saveFile,
-    open: app.desktop.isThere ? openFile : null,
-    showsPdf: navigator.pdfViewerEnabled && !app.desktop.isThere,
+    open: app.desktop.isAvailable ? openFile : null,
+    showsPdf: navigator.pdfViewerEnabled && !app.desktop.isAvailable,
     notify,
   }));
   const file = untrack(() => new FileView(ports, name, version));
   onDestroy(() => file.close());
   /** The label and progress of the running transfer, if any. */
   const transfer = $derived.by(() => {
-    if (file.giving !== null)
+    if (file.transfer !== null)
       return {
-        words: file.giving.as === 'save' ? t('saving') : t('opening'),
-        bytes: Math.max(file.giving.bytes, file.isFetching ? file.fetched : 0),
+        words: file.transfer.as === 'save' ? t('saving') : t('opening'),
+        bytes: Math.max(file.transfer.bytes, file.isFetching ? file.fetched : 0),
       };
     return file.isFetching ? { words: t('reading'), bytes: file.fetched } : null;
   });
-  const kind = $derived(kindWords(file.contentType) ?? visible(file.contentType));
+  const kind = $derived(fileKindLabel(file.contentType) ?? visible(file.contentType));
 
   function onMediaError({ currentTarget: film }: Event): void {
     if (film instanceof HTMLMediaElement)
@@ -50,12 +50,12 @@
   }
 
   function resumePlayback({ currentTarget: film }: Event): void {
-    if (film instanceof HTMLMediaElement && file.place > 0) film.currentTime = file.place;
+    if (film instanceof HTMLMediaElement && file.resumeAtSeconds > 0) film.currentTime = file.resumeAtSeconds;
   }
 
   $effect(() => {
     if (!file.isMissing) return;
-    const timer = setInterval(() => void file.again(), RETRY_MS);
+    const timer = setInterval(() => void file.retry(), RETRY_MS);
     return () => clearInterval(timer);
   });
 
@@ -77,29 +77,38 @@
   <div class="bar">
     {#if transfer === null || file.size === 0}
       <p data-testid="file-kind">
-        {kind} · {sizeWords(file.size)}{file.guessed === ''
+        {kind} · {formatSize(file.size)}{file.guessedCharset === ''
           ? ''
-          : ` · ${t('guessedCharset', { charset: file.guessed })}`}
+          : ` · ${t('guessedCharset', { charset: file.guessedCharset })}`}
       </p>
     {:else}
       <p data-testid="file-under-way">
-        {transfer.words} · {t('progress', { done: sizeWords(transfer.bytes), total: sizeWords(file.size) })}
+        {transfer.words} · {t('progress', { done: formatSize(transfer.bytes), total: formatSize(file.size) })}
       </p>
       <progress max={file.size} value={transfer.bytes} aria-label={transfer.words}></progress>
     {/if}
-    {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
+    {#if file.transfer !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
         <X size={16} aria-hidden="true" />{t('stop')}
       </Button>{/if}
-    {#if file.canOpen}<Button data-testid="open-file" disabled={file.giving !== null} onclick={() => void file.open()}>
+    {#if file.canOpen}<Button
+        data-testid="open-file"
+        disabled={file.transfer !== null}
+        onclick={() => void file.open()}
+      >
         <ExternalLink size={16} aria-hidden="true" />{t('open')}
       </Button>{/if}
-    <Button variant="primary" data-testid="save-file" disabled={file.giving !== null} onclick={() => void file.save()}>
+    <Button
+      variant="primary"
+      data-testid="save-file"
+      disabled={file.transfer !== null}
+      onclick={() => void file.save()}
+    >
       <Download size={16} aria-hidden="true" />{t('saveAs')}
     </Button>
   </div>
-  {#if file.trouble !== ''}<p class="trouble" role="alert">{file.trouble}</p>{/if}
-  {#if file.unseen !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.unseen}</p>{/if}
-  {#if file.said !== ''}<p class="said" role="status">{visible(file.said)}</p>{/if}
+  {#if file.transferError !== ''}<p class="trouble" role="alert">{file.transferError}</p>{/if}
+  {#if file.previewError !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.previewError}</p>{/if}
+  {#if file.status !== ''}<p class="said" role="status">{visible(file.status)}</p>{/if}
   <div class="preview" data-testid="file-preview">
     {#if file.url !== '' && file.preview === 'picture'}
       <img src={file.url} alt={visible(file.title)} onerror={() => void file.onPreviewError()} />
@@ -117,9 +126,9 @@
       <pre tabindex="0" aria-label={t('textOf', { title: visible(file.title) })}>{file.text}{file.isCut
           ? '\n…'
           : ''}</pre>
-    {:else if file.waitsForWord}
+    {:else if file.needsConfirmation}
       <span class="none">
-        {t('needsDownload', { size: sizeWords(file.size) })}<Button onclick={() => void file.show()}>
+        {t('needsDownload', { size: formatSize(file.size) })}<Button onclick={() => void file.show()}>
           {t('showPreview')}
         </Button>
       </span>

@@ -22,7 +22,7 @@
   const place = $derived(uploads.place);
 
   /** A drop must not replace an open dialog, which may hold state such as an undo. */
-  const isBlockedByDialog = (): boolean => app.layers.hasDialog && !app.overlays.givesWay;
+  const isBlockedByDialog = (): boolean => app.layers.hasDialog && !app.overlays.allowsFileDrop;
 
   let isDropBlocked = $state(false);
 

@@ -69,7 +69,7 @@
   /** Retry failed reads: the data, or a device that has it, may have become available. */
   $effect(() => {
     if (missing === '') return;
-    const timer = setInterval(() => parts?.again(), RETRY_MS);
+    const timer = setInterval(() => parts?.retry(), RETRY_MS);
     return () => clearInterval(timer);
   });
 
@@ -150,7 +150,7 @@
 >
   {#if missing !== '' && !isDamaged}
     <div class="missing" role="alert" data-testid="pdf-missing">
-      <span>{t('pdfIncomplete')} {missing}</span><Button onclick={() => parts?.again()}>{t('tryAgain')}</Button>
+      <span>{t('pdfIncomplete')} {missing}</span><Button onclick={() => parts?.retry()}>{t('tryAgain')}</Button>
     </div>
   {/if}
   {#if isDamaged}

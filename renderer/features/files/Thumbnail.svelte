@@ -1,10 +1,10 @@
 <script lang="ts">
   /** A small preview of a file version: the picture, if it is one, with its kind and size. */
   import type { FileInfo, KeyName } from '../../../main/contract/index.ts';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { previewUrl } from '../../ui/blob-url.ts';
   import { fetchFile } from './fetch-file.ts';
-  import { isPicture, kindWords } from './kinds.ts';
+  import { isPicture, fileKindLabel } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { essenceOf } from '../../../main/shared/content-type.ts';
@@ -47,7 +47,7 @@
 </script>
 
 {#if url !== ''}<img src={url} alt={t('thumbnail', { label })} />{/if}
-<span>{kindWords(file.contentType) ?? visible(file.contentType)} · {sizeWords(file.size)}</span>
+<span>{fileKindLabel(file.contentType) ?? visible(file.contentType)} · {formatSize(file.size)}</span>
 
 <style>
   img {

@@ -2,7 +2,7 @@
   /** The upload list. It sits below the screen's content instead of covering it. */
   import { Check, Pause, Play, X } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -12,7 +12,7 @@
 
   const { desktop } = getApp();
   const uploads = getUploads();
-  $effect(() => desktop.tellAdding(uploads.isBusy));
+  $effect(() => desktop.setUploading(uploads.isBusy));
   const left = $derived(uploads.all.filter(({ stage }) => stage !== 'done' && stage !== 'lost').length);
   const lost = $derived(uploads.all.filter(({ stage }) => stage === 'lost').length);
 
@@ -24,11 +24,11 @@
     return () => clearTimeout(timer);
   });
 
-  function words({ stage, sent, size, trouble }: Upload): string {
+  function words({ stage, sent, size, error: trouble }: Upload): string {
     if (stage === 'waiting') return t('uploadWaiting');
-    if (stage === 'done') return sizeWords(size);
+    if (stage === 'done') return formatSize(size);
     if (stage === 'failed' || stage === 'lost') return trouble;
-    return t(stage === 'stopped' ? 'uploadStopped' : 'progress', { done: sizeWords(sent), total: sizeWords(size) });
+    return t(stage === 'stopped' ? 'uploadStopped' : 'progress', { done: formatSize(sent), total: formatSize(size) });
   }
 </script>
 

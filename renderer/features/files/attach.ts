@@ -14,18 +14,18 @@ import { newWriteId } from '../../../main/shared/write-id.ts';
 import { freeKey } from '../../client/free-key.ts';
 import { contentTypeOf } from './file-type.ts';
 import { isPicture } from './kinds.ts';
-import { onceReached } from './once-reached.ts';
+import { retryUntilReachable } from './retry-until-reachable.ts';
 import { sendFile } from './send-file.ts';
 
-export interface KeepingPorts {
+export interface AttachPorts {
   readonly client: App['client'];
   readonly uploads: Pick<Uploads, 'add' | 'attaching'>;
   readonly notify: (kind: 'error' | 'info', words: string) => void;
 }
 
 /** Returns the Markdown link. On failure it queues the file as an upload, notifies the user and returns `null`. */
-export async function keepBeside(
-  { client, uploads, notify }: KeepingPorts,
+export async function attachOrQueue(
+  { client, uploads, notify }: AttachPorts,
   { bucket, key }: KeyName,
   file: File,
 ): Promise<string | null> {
@@ -45,21 +45,21 @@ export async function keepBeside(
  * Attaches files one at a time, so that their links keep their order.
  * @param put Inserts one link. Returns false if the note or field has been closed.
  */
-export async function keepAllBeside(
-  ports: KeepingPorts,
+export async function attachAll(
+  ports: AttachPorts,
   note: KeyName,
   files: readonly File[],
   put: (markdown: string) => boolean,
 ): Promise<void> {
   for (const file of files) {
-    const markdown = await keepBeside(ports, note, file);
+    const markdown = await attachOrQueue(ports, note, file);
     if (markdown !== null && !put(markdown))
       ports.notify('info', t('notLinked', { file: visible(file.name), note: visible(note.key) }));
   }
 }
 
 /** The last pending upload for each wanted key. The promises never reject. */
-const coming = new Map<string, Promise<unknown>>();
+const pendingByKey = new Map<string, Promise<unknown>>();
 
 /**
  * Uploads a file into the note's folder under an unused key. Files with the same name are uploaded one at a time,
@@ -70,8 +70,8 @@ const coming = new Map<string, Promise<unknown>>();
 export function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
   const wanted = { bucket: note.bucket, key: note.key.slice(0, note.key.lastIndexOf('/') + 1) + titleOf(file) };
   const id = JSON.stringify([wanted.bucket, wanted.key]);
-  const added = (coming.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
-  coming.set(
+  const added = (pendingByKey.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
+  pendingByKey.set(
     id,
     added.catch(() => undefined),
   );
@@ -80,10 +80,10 @@ export function attachFile(client: Client, note: KeyName, file: File): Promise<s
 
 async function addFile(client: Client, wanted: KeyName, file: File): Promise<string> {
   const folder = wanted.key.slice(0, wanted.key.lastIndexOf('/') + 1);
-  const key = await onceReached(() => freeKey(client, wanted.bucket, wanted.key));
+  const key = await retryUntilReachable(() => freeKey(client, wanted.bucket, wanted.key));
   const contentType = contentTypeOf(file);
   const sending = { name: { bucket: wanted.bucket, key }, file, contentType, writeId: newWriteId() };
-  await onceReached(() => sendFile(client, sending));
+  await retryUntilReachable(() => sendFile(client, sending));
   const name = key.slice(folder.length);
   const words = name.replace(/\.\w+$/, '').replace(/[\\[\]]/g, '\\$&');
   return `${isPicture(contentType) ? '!' : ''}[${words}](${fromHere(encodedPart(name))})`;

@@ -1,7 +1,7 @@
 /** Reads the bytes of a version: whole, as a range, or through a URL. */
 import type { Api, KeyName, Sibling } from '../../../main/contract/index.ts';
 import { fromBase64 } from '../../client/base64.ts';
-import type { Watching } from './send-file.ts';
+import type { TransferOptions } from './send-file.ts';
 import { t } from './messages.ts';
 import type { FileLinkParts } from '../../../main/contract/desktop.ts';
 import { isCode, type Client } from '../../client/client.ts';
@@ -17,7 +17,7 @@ export async function fetchFile(
   name: KeyName,
   version: Pick<Sibling, 'dot' | 'file'> & Partial<Pick<Sibling, 'value' | 'encoding'>>,
   type: string,
-  { onProgress = () => undefined, signal }: Watching = {},
+  { onProgress = () => undefined, signal }: TransferOptions = {},
 ): Promise<Blob> {
   if (version.file === undefined)
     return new Blob([version.encoding === 'base64' ? fromBase64(version.value ?? '') : (version.value ?? '')], {

@@ -18,7 +18,7 @@ export class FileParts {
   readonly #missing: Part[] = [];
   /** Parts that have failed at least once and have not arrived yet. */
   readonly #late = new Set<Part>();
-  #underWay = 0;
+  #inFlight = 0;
 
   /**
    * @param onTrouble Called with the error message of a failed read, and with `''` once all failed parts have arrived.
@@ -29,21 +29,21 @@ export class FileParts {
     this.#onTrouble = onTrouble;
   }
 
-  ask(start: number, end: number, take: Part['take']): void {
+  request(start: number, end: number, take: Part['take']): void {
     this.#waiting.push({ start, end, take });
     void this.#readNext();
   }
 
   /** Retries the failed reads. */
-  again(): void {
+  retry(): void {
     this.#waiting.push(...this.#missing.splice(0));
-    for (let free = READS_AT_ONCE - this.#underWay; free > 0; free -= 1) void this.#readNext();
+    for (let free = READS_AT_ONCE - this.#inFlight; free > 0; free -= 1) void this.#readNext();
   }
 
   async #readNext(): Promise<void> {
-    const part = this.#underWay < READS_AT_ONCE ? this.#waiting.shift() : undefined;
+    const part = this.#inFlight < READS_AT_ONCE ? this.#waiting.shift() : undefined;
     if (part === undefined) return;
-    this.#underWay += 1;
+    this.#inFlight += 1;
     try {
       const bytes = await this.#source.read(part.start, part.end);
       part.take(bytes);
@@ -53,7 +53,7 @@ export class FileParts {
       this.#late.add(part);
       this.#onTrouble(error instanceof Error ? error.message : String(error));
     }
-    this.#underWay -= 1;
+    this.#inFlight -= 1;
     void this.#readNext();
   }
 }

@@ -1,6 +1,6 @@
 /** The state of an open file: its preview, which reads no more than it needs, and saving or opening it externally. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
-import type { SaveOutcome, WhileSaving } from '../../ui/save-file.ts';
+import type { SaveOutcome, SaveOptions } from '../../ui/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/blob-url.ts';
 import { fetchFile, readRange, type ByteSource } from './fetch-file.ts';
@@ -10,15 +10,15 @@ import { messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 /** `file` is either the bytes or a URL. */
-type Give = (name: string, file: Blob | string, saving?: WhileSaving) => Promise<SaveOutcome>;
+type SaveHandler = (name: string, file: Blob | string, saving?: SaveOptions) => Promise<SaveOutcome>;
 
 export interface FilePorts {
   readonly client: Pick<Client, 'readFile'>;
   /** A URL for streaming the file; `null` on a phone and for plain values. */
   readonly addressOf: (name: KeyName, version: Sibling) => Promise<string | null>;
-  readonly save: Give;
+  readonly save: SaveHandler;
   /** `null` in a browser, which cannot launch other programs. */
-  readonly open: Give | null;
+  readonly open: SaveHandler | null;
   /** The browser has a built-in PDF viewer. */
   readonly showsPdf: boolean;
   /** Reports a save or open that finishes after the view was closed. */
@@ -26,7 +26,7 @@ export interface FilePorts {
 }
 
 /** A running save or open. */
-export interface Giving {
+export interface Transfer {
   readonly as: 'save' | 'open';
   /** Bytes written to disk so far. */
   readonly bytes: number;
@@ -43,7 +43,7 @@ export class FileView {
   readonly #ports: FilePorts;
   readonly #name: KeyName;
   readonly #version: Sibling;
-  readonly #left = new AbortController();
+  readonly #closed = new AbortController();
   readonly #reading = new AbortController();
   #stop = new AbortController();
   #fetching: Promise<Blob> | undefined;
@@ -56,9 +56,9 @@ export class FileView {
   readonly preview: Preview | null;
   fetched = $state(0);
   isFetching = $state(false);
-  giving = $state.raw<Giving | null>(null);
+  transfer = $state.raw<Transfer | null>(null);
   /** The preview needs a large download, so it waits for the user's confirmation. */
-  waitsForWord = $state(false);
+  needsConfirmation = $state(false);
   /** The URL of the preview; empty until it is ready. */
   url = $state('');
   /** The source of a PDF that is rendered with pdf.js. */
@@ -66,17 +66,17 @@ export class FileView {
   text = $state<string | null>(null);
   isCut = $state(false);
   /** The charset of the text preview if it had to be guessed, or else empty. */
-  guessed = $state('');
+  guessedCharset = $state('');
   /** The error of the last save or open. */
-  trouble = $state('');
+  transferError = $state('');
   /** The error of the preview. */
-  unseen = $state('');
+  previewError = $state('');
   /** The preview failed on a read that may succeed later. */
   isMissing = $state(false);
   /** The position at which video or audio playback failed, in seconds. */
-  place = $state(0);
+  resumeAtSeconds = $state(0);
   /** The status message of the last save or open. */
-  said = $state('');
+  status = $state('');
 
   constructor(ports: FilePorts, name: KeyName, version: Sibling) {
     this.#ports = ports;
@@ -95,31 +95,31 @@ export class FileView {
 
   /** A running save or open continues after closing. */
   close(): void {
-    this.#left.abort();
-    if (this.giving === null) this.#reading.abort();
+    this.#closed.abort();
+    if (this.transfer === null) this.#reading.abort();
     if (this.url !== '') URL.revokeObjectURL(this.url);
   }
 
   /** @param isAsked The user requested the preview, so the size limit does not apply. */
   async show(isAsked = true): Promise<void> {
-    this.waitsForWord = false;
-    this.unseen = '';
+    this.needsConfirmation = false;
+    this.previewError = '';
     try {
       await this.#draw(isAsked);
     } catch (error) {
-      if (!this.#reading.signal.aborted) this.unseen = messageOf(error);
+      if (!this.#reading.signal.aborted) this.previewError = messageOf(error);
     }
-    this.isMissing = this.unseen !== '';
+    this.isMissing = this.previewError !== '';
   }
 
   /** Retries a failed preview. The error message stays until a retry succeeds. */
-  async again(): Promise<void> {
-    if (!this.isMissing || this.isFetching || this.giving !== null) return;
+  async retry(): Promise<void> {
+    if (!this.isMissing || this.isFetching || this.transfer !== null) return;
     try {
-      if (this.#isBroken) await this.#readSome();
+      if (this.#isBroken) await this.#probe();
       await this.#draw(false);
       this.isMissing = false;
-      this.unseen = '';
+      this.previewError = '';
     } catch {
       // Still unavailable; the next retry may succeed.
     }
@@ -132,7 +132,7 @@ export class FileView {
       this.isCut = this.size > TEXT_BYTES_MAX;
     } else {
       const address = await this.#address();
-      if (address === null && !isAsked && this.size > SHOWN_BYTES_MAX) this.waitsForWord = true;
+      if (address === null && !isAsked && this.size > SHOWN_BYTES_MAX) this.needsConfirmation = true;
       else this.#showAt(address ?? (await previewUrl(await this.#whole())));
     }
   }
@@ -144,16 +144,16 @@ export class FileView {
    */
   async onPreviewError(place = 0, part = 0): Promise<void> {
     // A second failure at the same position, with readable bytes, means that the file is damaged there.
-    const isNewPlace = Math.abs(place - this.place) >= 1;
+    const isNewPlace = Math.abs(place - this.resumeAtSeconds) >= 1;
     // If the whole file was fetched, the cause is damage or an unknown format, not a failed read.
     this.#isBroken = this.#fetching === undefined;
     this.url = '';
-    [this.place, this.#part] = [place, part];
-    this.unseen = t('previewFailed');
+    [this.resumeAtSeconds, this.#part] = [place, part];
+    this.previewError = t('previewFailed');
     if (this.#isBroken)
       this.isMissing =
         (place > 0 && isNewPlace) ||
-        (await this.#readSome().then(
+        (await this.#probe().then(
           () => false,
           () => true,
         ));
@@ -163,17 +163,17 @@ export class FileView {
    * Distinguishes a damaged file from an unreachable one, which the browser's error does not.
    * @throws Error if the first byte, the last byte or the byte at the failed position cannot be read.
    */
-  async #readSome(): Promise<void> {
+  async #probe(): Promise<void> {
     const { read } = this.#source();
     await Promise.all([0, Math.floor((this.size - 1) * this.#part), this.size - 1].map((at) => read(at, at + 1)));
   }
 
   async save(): Promise<void> {
-    await this.#give('save', this.#ports.save);
+    await this.#runTransfer('save', this.#ports.save);
   }
 
   async open(): Promise<void> {
-    if (this.#ports.open !== null) await this.#give('open', this.#ports.open);
+    if (this.#ports.open !== null) await this.#runTransfer('open', this.#ports.open);
   }
 
   /** Cancels the save or open, and discards the partial file. */
@@ -181,10 +181,10 @@ export class FileView {
     this.#stop.abort();
   }
 
-  async #give(as: Giving['as'], give: Give): Promise<void> {
+  async #runTransfer(as: Transfer['as'], give: SaveHandler): Promise<void> {
     // Only one save or open runs at a time, so that the file is not read twice.
-    if (this.giving !== null) return;
-    this.giving = { as, bytes: 0 };
+    if (this.transfer !== null) return;
+    this.transfer = { as, bytes: 0 };
     this.#stop = new AbortController();
     const { signal } = this.#stop;
     try {
@@ -192,28 +192,29 @@ export class FileView {
         const file = this.#fetching ?? (await this.#address()) ?? this.#whole();
         const given = await Promise.race([file, stopped(signal)]);
         if (given !== null)
-          this.#say(
+          this.#report(
             as,
-            await give(this.title, given, { signal, onProgress: (bytes) => (this.giving = { as, bytes }) }),
+            await give(this.title, given, { signal, onProgress: (bytes) => (this.transfer = { as, bytes }) }),
           );
       });
     } finally {
-      this.giving = null;
+      this.transfer = null;
     }
-    if (!this.#left.signal.aborted) return;
-    if (this.trouble !== '') this.#ports.notify('error', `${this.title}: ${this.trouble}`);
-    else if (this.said !== '') this.#ports.notify('success', `${this.title}: ${this.said}`);
+    if (!this.#closed.signal.aborted) return;
+    if (this.transferError !== '') this.#ports.notify('error', `${this.title}: ${this.transferError}`);
+    else if (this.status !== '') this.#ports.notify('success', `${this.title}: ${this.status}`);
   }
 
-  #say(as: Giving['as'], saved: SaveOutcome): void {
+  #report(as: Transfer['as'], saved: SaveOutcome): void {
     if (saved.outcome === 'given') {
-      if (this.size > WHOLE_BYTES_MAX) this.said = t('browserSaves');
-    } else if (saved.outcome === 'saved') this.said = t(as === 'save' ? 'savedTo' : 'openedFrom', { path: saved.path });
-    else if (saved.outcome === 'failed') this.trouble = saved.trouble ?? t('writeFailed');
+      if (this.size > WHOLE_BYTES_MAX) this.status = t('browserSaves');
+    } else if (saved.outcome === 'saved')
+      this.status = t(as === 'save' ? 'savedTo' : 'openedFrom', { path: saved.path });
+    else if (saved.outcome === 'failed') this.transferError = saved.trouble ?? t('writeFailed');
   }
 
   #showAt(url: string): void {
-    if (this.#left.signal.aborted) URL.revokeObjectURL(url);
+    if (this.#closed.signal.aborted) URL.revokeObjectURL(url);
     else this.url = url;
   }
 
@@ -241,13 +242,13 @@ export class FileView {
     const { dot, file, text } = this.#version;
     if (file === undefined) return text?.value ?? new TextDecoder().decode(await this.#source().read(0, length));
     const read = await this.#ports.client.readFile({ ...this.#name, dot, offset: 0, length, asText: true });
-    this.guessed = read.text?.isGuess === true ? read.text.charset : '';
+    this.guessedCharset = read.text?.isGuess === true ? read.text.charset : '';
     return read.text?.value ?? new TextDecoder().decode(fromBase64(read.bytes));
   }
 
   #source(): ByteSource {
     const { size } = this;
-    const { signal } = this.#left;
+    const { signal } = this.#closed;
     if (this.#version.file !== undefined)
       return {
         size,
@@ -260,12 +261,12 @@ export class FileView {
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
-    this.trouble = '';
-    this.said = '';
+    this.transferError = '';
+    this.status = '';
     try {
       await work();
     } catch (error) {
-      if (!this.#reading.signal.aborted) this.trouble = messageOf(error);
+      if (!this.#reading.signal.aborted) this.transferError = messageOf(error);
     }
   }
 }

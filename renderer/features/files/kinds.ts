@@ -20,7 +20,7 @@ const KINDS = [
 ] as const;
 
 /** The display name of a content type; `undefined` if the type is unknown. */
-export function kindWords(contentType: string): string | undefined {
+export function fileKindLabel(contentType: string): string | undefined {
   const essence = essenceOf(contentType);
   const [, id] = KINDS.find(([type]) => (type.endsWith('/') ? essence.startsWith(type) : essence === type)) ?? [];
   return id && t(id);

@@ -100,7 +100,7 @@ class Ranges extends PDFDataRangeTransport {
 
   override requestDataRange(begin: number, end: number): void {
     if (end - begin > READ_BYTES_MAX) this.#fail(new Error(t('pdfTooLarge')));
-    else this.#parts.ask(begin, end, (bytes) => this.onDataRange(begin, bytes));
+    else this.#parts.request(begin, end, (bytes) => this.onDataRange(begin, bytes));
   }
 }
 

@@ -17,7 +17,7 @@ interface Loaded {
    */
   pictures: readonly (HTMLImageElement | string)[];
   /** Resolves to an error message, or to `null` on success. */
-  readonly trouble: Promise<string | null>;
+  readonly error: Promise<string | null>;
 }
 
 export class Pictures {
@@ -35,7 +35,7 @@ export class Pictures {
   /** Returns an element that shows the picture, or a placeholder text while it loads or if it fails. */
   element(target: WrittenTarget, words: string): HTMLElement {
     const destination = destinationOf(target, this.#note);
-    if (destination?.to !== 'note') return this.#elsewhere(destination?.url, target, words);
+    if (destination?.to !== 'note') return this.#externalLink(destination?.url, target, words);
     const loaded = this.#load(target, destination.names);
     const frame = document.createElement('span');
     const shown = (): readonly (HTMLImageElement | string)[] => {
@@ -50,7 +50,7 @@ export class Pictures {
     if (loaded.pictures.length > 0) frame.append(...shown());
     else {
       frame.append(words === '' ? t('loadingPicture') : t('loadingNamed', { name: words }));
-      void loaded.trouble.then((why) => frame.replaceChildren(...(why === null ? shown() : [why])));
+      void loaded.error.then((why) => frame.replaceChildren(...(why === null ? shown() : [why])));
     }
     return frame;
   }
@@ -60,7 +60,7 @@ export class Pictures {
     const all = targets.map(async (target) => {
       const destination = destinationOf(target, this.#note);
       const loaded = destination?.to === 'note' ? this.#load(target, destination.names) : undefined;
-      if ((await loaded?.trouble) !== null) return;
+      if ((await loaded?.error) !== null) return;
       const images = (loaded?.pictures ?? []).filter((one) => typeof one !== 'string');
       await Promise.all(images.map((one) => one.decode().catch(() => undefined)));
     });
@@ -89,7 +89,7 @@ export class Pictures {
       );
       return null;
     }, unread);
-    const loaded: Loaded = { pictures: [], trouble };
+    const loaded: Loaded = { pictures: [], error: trouble };
     this.#loaded.set(target, loaded);
     // Failures are not cached, because the picture may arrive later.
     void trouble.then((why) => why !== null && this.#loaded.delete(target));
@@ -105,7 +105,7 @@ export class Pictures {
   }
 
   /** Web pictures are shown as links. Loading one would reveal to its host who reads the note, and when. */
-  #elsewhere(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
+  #externalLink(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
     const link = document.createElement('span');
     link.textContent =
       url === undefined

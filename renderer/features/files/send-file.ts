@@ -19,7 +19,7 @@ export interface Sending {
   readonly writeId?: string;
 }
 
-export interface Watching {
+export interface TransferOptions {
   /** Called with the number of bytes transferred so far. */
   readonly onProgress?: (bytes: number) => void;
   /** Aborts with `signal.reason`. Repeating an upload resumes it. */
@@ -33,7 +33,7 @@ const PARTS_AT_ONCE = 3;
 export async function sendFile(
   api: SendApi,
   { name, file, contentType, writeId = newWriteId() }: Sending,
-  { onProgress = () => undefined, signal }: Watching = {},
+  { onProgress = () => undefined, signal }: TransferOptions = {},
 ): Promise<WriteResult> {
   const write = { ...name, contentType, writeId };
   if (file.size <= VALUE_BYTES_MAX) {

@@ -3,8 +3,13 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import type { DroppedFile } from './dropped-files.ts';
 import { contentTypeOf } from './file-type.ts';
 import { freeKey } from '../../client/free-key.ts';
-import { GONE_AFTER_MS, type LeftUpload, type LeftUploads, SEEN_EVERY_MS } from './left-uploads.ts';
-import { onceReached } from './once-reached.ts';
+import {
+  HEARTBEAT_TIMEOUT_MS,
+  type UnfinishedUpload,
+  type UnfinishedUploads,
+  HEARTBEAT_EVERY_MS,
+} from './unfinished-uploads.ts';
+import { retryUntilReachable } from './retry-until-reachable.ts';
 import { sendFile } from './send-file.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -25,7 +30,7 @@ export interface Upload {
   readonly stage: UploadStage;
   /** The destination key; `null` until the upload starts. */
   readonly name: KeyName | null;
-  readonly trouble: string;
+  readonly error: string;
 }
 
 /** The destination of dropped or pasted files. */
@@ -51,25 +56,25 @@ export interface UploadsInit {
   /** True if the team has no folders yet. */
   readonly isWithoutFolders: () => boolean;
   /** Persists unfinished uploads across windows. */
-  readonly left?: LeftUploads;
+  readonly left?: UnfinishedUploads;
 }
 
 export class Uploads {
   readonly #init: UploadsInit;
   readonly #jobs = new Map<number, Job>();
-  readonly #lost = new Map<number, LeftUpload>();
+  readonly #lost = new Map<number, UnfinishedUpload>();
   /** Files being attached to notes or records, which show their own progress. */
-  readonly #attached = new Set<LeftUpload>();
+  readonly #attached = new Set<UnfinishedUpload>();
   #attaching = $state(0);
   #lastId = 0;
   #isSending = false;
-  #keeping: ReturnType<typeof setInterval> | undefined;
+  #heartbeat: ReturnType<typeof setInterval> | undefined;
   /** Opens the file picker. `FileDrop` sets it. */
   choose: () => void = () => undefined;
   all = $state.raw<readonly Upload[]>([]);
-  #inSight = $state.raw<Place | null>(null);
+  #dropTarget = $state.raw<Place | null>(null);
   /** The open folder, or the default folder if the team has none. `null` if folders exist but none is open. */
-  readonly place = $derived.by(() => this.#inSight ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
+  readonly place = $derived.by(() => this.#dropTarget ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
 
   readonly isBusy = $derived(
     this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0,
@@ -77,16 +82,16 @@ export class Uploads {
 
   constructor(init: UploadsInit) {
     this.#init = init;
-    this.#takeLeft();
+    this.#adoptUnfinished();
     // Check again later, because the heartbeat of a recently closed window has not expired yet.
-    if (init.left !== undefined) setTimeout(() => this.#takeLeft(), GONE_AFTER_MS);
+    if (init.left !== undefined) setTimeout(() => this.#adoptUnfinished(), HEARTBEAT_TIMEOUT_MS);
   }
 
   /** Makes `place` the destination of drops, until the returned function is called. */
-  look(place: Place): () => void {
-    this.#inSight = place;
+  setDropTarget(place: Place): () => void {
+    this.#dropTarget = place;
     return () => {
-      if (this.#inSight === place) this.#inSight = null;
+      if (this.#dropTarget === place) this.#dropTarget = null;
     };
   }
 
@@ -98,25 +103,25 @@ export class Uploads {
       this.#jobs.set(id, { id, bucket, folder, dropped, writeId: newWriteId(), stop: new AbortController() });
       this.all = [
         ...this.all,
-        { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, trouble: '' },
+        { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, error: '' },
       ];
     }
-    this.#keep();
-    void this.#goOn();
+    this.#persist();
+    void this.#drain();
   }
 
   /**
    * Tracks an attachment until the returned function is called. If this window closes first, the next one lists the
    * file.
    */
-  attaching(file: LeftUpload): () => void {
+  attaching(file: UnfinishedUpload): () => void {
     this.#attached.add(file);
     this.#attaching = this.#attached.size;
-    this.#keep();
+    this.#persist();
     return () => {
       this.#attached.delete(file);
       this.#attaching = this.#attached.size;
-      this.#keep();
+      this.#persist();
     };
   }
 
@@ -131,8 +136,8 @@ export class Uploads {
     const job = this.#jobs.get(id);
     if (job === undefined) return;
     this.#jobs.set(id, { ...job, stop: new AbortController() });
-    this.#change(id, { stage: 'waiting', trouble: '' });
-    void this.#goOn();
+    this.#change(id, { stage: 'waiting', error: '' });
+    void this.#drain();
   }
 
   /** Cancels an upload and removes it from the list. */
@@ -141,26 +146,26 @@ export class Uploads {
     this.#jobs.delete(id);
     this.#lost.delete(id);
     this.all = this.all.filter((upload) => upload.id !== id);
-    this.#keep();
+    this.#persist();
   }
 
   dismissDone(): void {
     for (const { id, stage } of this.all) if (stage === 'done') this.dismiss(id);
   }
 
-  #takeLeft(): void {
+  #adoptUnfinished(): void {
     for (const left of this.#init.left?.take(Date.now()) ?? []) {
       const { title, size, bucket } = left;
       const trouble = t('uploadLost', { folder: visible(bucket) });
       const id = ++this.#lastId;
       this.#lost.set(id, left);
-      this.all = [...this.all, { id, title, size, sent: 0, stage: 'lost', name: null, trouble }];
+      this.all = [...this.all, { id, title, size, sent: 0, stage: 'lost', name: null, error: trouble }];
     }
-    this.#keep();
+    this.#persist();
   }
 
   /** Stores the unfinished uploads for the next window, and keeps the heartbeat running while there are any. */
-  #keep(): void {
+  #persist(): void {
     const { left } = this.#init;
     if (left === undefined) return;
     const listed = this.all.flatMap(({ id, title, size, stage }) => {
@@ -168,15 +173,15 @@ export class Uploads {
       return stage === 'done' || bucket === undefined ? [] : [{ title, size, bucket }];
     });
     const files = [...listed, ...this.#attached];
-    left.keep(files, Date.now());
-    if (files.length > 0) this.#keeping ??= setInterval(() => this.#keep(), SEEN_EVERY_MS);
+    left.store(files, Date.now());
+    if (files.length > 0) this.#heartbeat ??= setInterval(() => this.#persist(), HEARTBEAT_EVERY_MS);
     else {
-      clearInterval(this.#keeping);
-      this.#keeping = undefined;
+      clearInterval(this.#heartbeat);
+      this.#heartbeat = undefined;
     }
   }
 
-  async #goOn(): Promise<void> {
+  async #drain(): Promise<void> {
     if (this.#isSending) return;
     this.#isSending = true;
     for (let next = this.#next(); next !== undefined; next = this.#next()) await this.#send(next);
@@ -195,22 +200,22 @@ export class Uploads {
     };
     change({ stage: 'sending' });
     try {
-      await onceReached(() => beginBucket(bucket), stop.signal).catch(() => undefined);
+      await retryUntilReachable(() => beginBucket(bucket), stop.signal).catch(() => undefined);
       const known = this.all.find((upload) => upload.id === id)?.name;
       const name = known ?? {
         bucket,
-        key: await onceReached(() => freeKey(client, bucket, folder + path), stop.signal),
+        key: await retryUntilReachable(() => freeKey(client, bucket, folder + path), stop.signal),
       };
       change({ name });
       const sending = { name, file, contentType: contentTypeOf(file), writeId };
-      await onceReached(
+      await retryUntilReachable(
         () => sendFile(client, sending, { signal: stop.signal, onProgress: (sent) => change({ sent }) }),
         stop.signal,
       );
       change({ stage: 'done', sent: file.size });
-      this.#keep();
+      this.#persist();
     } catch (error) {
-      change({ stage: 'failed', trouble: messageOf(error) });
+      change({ stage: 'failed', error: messageOf(error) });
     }
   }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** An icon for the number of copies of a record that its owners reported. */
   import { CheckCheck, HardDrive, ShieldCheck } from '@lucide/svelte';
-  import { isEnough, summaryWords, type CopySummary } from '../copies/copy-rows.ts';
+  import { isEnough, summaryText, type CopySummary } from '../copies/copy-rows.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -16,11 +16,11 @@
 
 <span
   class={['mark', kind]}
-  title={`${summaryWords(sum)} ${t('copiesKeyHint')}`}
+  title={`${summaryText(sum)} ${t('copiesKeyHint')}`}
   data-testid="copies-mark"
   data-kind={kind}
 >
-  <Icon size={12} aria-hidden="true" /><span class="visually-hidden">, {summaryWords(sum)}</span>
+  <Icon size={12} aria-hidden="true" /><span class="visually-hidden">, {summaryText(sum)}</span>
 </span>
 
 <style>

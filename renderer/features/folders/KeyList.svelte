@@ -10,9 +10,9 @@
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import { notify } from '../../ui/notices.ts';
   import { ListCopies } from '../copies/list-copies.svelte.ts';
-  import { ListLines } from './list-lines.svelte.ts';
+  import { RowSummaries } from './row-summaries.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
-  import { fetchEditors } from '../editor/chunks.ts';
+  import { prefetchEditors } from '../editor/chunks.ts';
   import KeyListHeader from './KeyListHeader.svelte';
   import CopiesPopover from '../copies/CopiesPopover.svelte';
   import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
@@ -32,7 +32,7 @@
   const uploads = getUploads();
   const browser = untrack(() => new BucketBrowser(app, bucket));
   onDestroy(() => browser.close());
-  const lines = untrack(() => new ListLines(app.client, bucket));
+  const lines = untrack(() => new RowSummaries(app.client, bucket));
   onDestroy(() => lines.close());
   const copies = untrack(
     () =>
@@ -117,11 +117,15 @@
   }
 
   /** Files dropped anywhere in the window go to the open folder. */
-  $effect(() => uploads.look({ bucket, folder: browser.folder }));
+  $effect(() => uploads.setDropTarget({ bucket, folder: browser.folder }));
   function move(): void {
     const { selected } = browser;
     if (selected !== null)
-      app.moves.ask({ bucket, key: isFolder(selected) ? selected.path : selected.key, isFolder: isFolder(selected) });
+      app.moves.openDialog({
+        bucket,
+        key: isFolder(selected) ? selected.path : selected.key,
+        isFolder: isFolder(selected),
+      });
   }
 
   /** Load the remaining rows after the first page, so that an open record's request is not delayed by them. */
@@ -130,10 +134,10 @@
   });
   /** Preload the editor once the rows are shown. */
   $effect(() => {
-    if (!browser.loading) fetchEditors();
+    if (!browser.loading) prefetchEditors();
   });
   $effect(() => {
-    if (!browser.loading && openKey === undefined) folder.settle(browser.entries);
+    if (!browser.loading && openKey === undefined) folder.chooseDefault(browser.entries);
   });
   $effect(() =>
     app.actions.offer([

@@ -2,18 +2,18 @@
   import { ChevronRight, GitMerge, MapPin } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { sizeWords } from '../../ui/size.ts';
-  import { kindWords } from '../files/kinds.ts';
+  import { formatSize } from '../../ui/size.ts';
+  import { fileKindLabel } from '../files/kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { writerWords } from '../../client/writer.ts';
+  import { writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { thingOf } from '../../../main/shared/content-type.ts';
+  import { recordKindOf } from '../../../main/shared/content-type.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import type { ListCopies } from '../copies/list-copies.svelte.ts';
-  import type { ListLines } from './list-lines.svelte.ts';
+  import type { RowSummaries } from './row-summaries.svelte.ts';
   import CopiesMark from './CopiesMark.svelte';
-  import ThingIcon from './ThingIcon.svelte';
+  import ThingIcon from './KindIcon.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -25,14 +25,14 @@
     onOpen: () => void;
     onCopies: () => void;
     copies: ListCopies;
-    lines: ListLines;
+    lines: RowSummaries;
   }
   let { entry, browser, id, selected, open, onOpen, onCopies, copies, lines }: Props = $props();
 
   const app = getApp();
   const folder = $derived(isFolder(entry) ? entry : null);
   const row = $derived(isFolder(entry) ? null : entry);
-  const thing = $derived(row === null ? null : thingOf(row.contentType, lines.isChecklist(row)));
+  const thing = $derived(row === null ? null : recordKindOf(row.contentType, lines.isChecklist(row)));
   const kind = $derived(thing ?? 'Folder'); // eslint-disable-line ringleaf/no-bare-text -- an identifier
   const kindLabel = $derived(t(`kind${kind}`));
   const name = $derived(folder?.name ?? browser.nameOf(row?.key ?? ''));
@@ -41,20 +41,20 @@
     row === null
       ? undefined
       : thing === 'Picture' || thing === 'File'
-        ? `${kindWords(row.contentType) ?? kindLabel}, ${sizeWords(row.size)}`
+        ? `${fileKindLabel(row.contentType) ?? kindLabel}, ${formatSize(row.size)}`
         : lines.of(row),
   );
   const sum = $derived(row === null ? undefined : copies.of(row.key));
   const inConflict = $derived(
     folder === null
       ? (row?.siblings ?? 0) > 1
-      : folder.conflicts > 0 || (folder.isPassed && app.hasConflictIn(browser.bucket, folder.path)),
+      : folder.conflicts > 0 || (folder.isSkipped && app.hasConflictIn(browser.bucket, folder.path)),
   );
 
   /** Prefetches on mouse presses only, because a touch may be the start of a scroll. */
   function readAhead({ button, pointerType }: PointerEvent): void {
     if (row !== null && !open && button === 0 && pointerType === 'mouse')
-      app.readAhead.begin(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
+      app.readAhead.prefetch(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
   }
 
   /** While the row is rendered, fetch its copy count and its summary line. */
@@ -89,7 +89,7 @@
   {/if}
   {#if folder !== null}
     <span class="end">
-      {folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
+      {folder.keys}{folder.isSkipped ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
         size={14}
         aria-hidden="true"
       />
@@ -98,7 +98,7 @@
     <span class="end"><RelativeTime at={row.writtenAt} /></span>
     <span
       class="detail"
-      title={t('writtenBy', { name: writerWords(app.writerOf(row.writtenBy)) })}
+      title={t('writtenBy', { name: writerText(app.writerOf(row.writtenBy)) })}
       data-testid="key-line"
     >
       {line ?? ''}

@@ -8,10 +8,10 @@
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
   import { idOf, isFolder, type ListEntry } from '../../client/key-tree.ts';
   import type { ListCopies } from '../copies/list-copies.svelte.ts';
-  import type { ListLines } from './list-lines.svelte.ts';
+  import type { RowSummaries } from './row-summaries.svelte.ts';
   import KeyListItem from './KeyListItem.svelte';
   import RemoveFolder from './RemoveFolder.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -20,7 +20,7 @@
     onOpen: (entry: ListEntry) => void;
     onCopies: (key: string) => void;
     copies: ListCopies;
-    lines: ListLines;
+    lines: RowSummaries;
   }
   let { browser, openKey, onOpen, onCopies, copies, lines }: Props = $props();
 
@@ -107,16 +107,16 @@
     {browser.isMoreFound ? t('moreFound') : t('searchIncomplete')}
   </p>
 {/if}
-{#if browser.inNotes > 0}
+{#if browser.embeddedPictureCount > 0}
   <p class="partial in-notes" data-testid="keys-in-notes">
     <Image size={14} aria-hidden="true" />
-    <span> {t('picturesInNotes', { count: browser.inNotes })}</span>
+    <span> {t('picturesInNotes', { count: browser.embeddedPictureCount })}</span>
     <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>
       {browser.withPictures ? t('hidePictures') : t('showPictures')}
     </Button>
   </p>
 {/if}
-{#if browser.error !== null && browser.entries.length > 0 && app.link === 'open'}
+{#if browser.error !== null && browser.entries.length > 0 && app.connection === 'open'}
   <p class="partial" role="status" data-testid="keys-stale">
     <TriangleAlert size={14} aria-hidden="true" />
     <span>{t('stale', { reason: browser.error })}</span>

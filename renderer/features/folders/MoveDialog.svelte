@@ -6,7 +6,7 @@
   import Field from '../../ui/Field.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { nameFault } from '../../client/key-name.ts';
+  import { validateName } from '../../client/key-name.ts';
   import type { Movable } from '../../context/moves.svelte.ts';
   import { t } from './messages.ts';
 
@@ -28,8 +28,8 @@
     isMany && bucket === what.bucket
       ? t('sameFolder')
       : isMany || isWhole
-        ? nameFault('bucket', bucket)
-        : nameFault('key', title),
+        ? validateName('bucket', bucket)
+        : validateName('key', title),
   );
 
   function submit(event: SubmitEvent): void {
@@ -38,7 +38,7 @@
     if (fault !== null) return;
     isGoing = true;
     const to = { bucket, key: isWhole ? '' : what.isFolder ? `${title.replace(/\/+$/, '')}/` : title };
-    void moves.go(what, to).finally(() => (isGoing = false));
+    void moves.move(what, to).finally(() => (isGoing = false));
   }
 
   function close(): void {

@@ -5,7 +5,7 @@
   import Field from '../../ui/Field.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
-  import { nameFault } from '../../client/key-name.ts';
+  import { validateName } from '../../client/key-name.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -13,7 +13,7 @@
   let tried = $state(false);
   let isMaking = $state(false);
   let trouble = $state<string | null>(null);
-  const fault = $derived(nameFault('bucket', name));
+  const fault = $derived(validateName('bucket', name));
 
   async function make(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -23,7 +23,7 @@
     try {
       const bucket = name.normalize('NFC');
       // If the folder exists, just open it.
-      if (app.buckets?.includes(bucket) !== true) await app.made.make(bucket);
+      if (app.buckets?.includes(bucket) !== true) await app.createdFolders.create(bucket);
       app.overlays.close();
       app.router.go({ screen: 'keys', bucket });
     } catch (error) {

@@ -7,13 +7,13 @@
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import { freeKey } from '../../client/free-key.ts';
-  import { fieldsIn, isAmongRecords, recordLike } from '../forms/neighbours.ts';
+  import { fieldsIn, isAmongRecords, recordTemplate } from '../forms/record-template.ts';
   import { kindOfName, TEMPLATES } from '../forms/templates.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { FIRST_FOLDER, nameFault } from '../../client/key-name.ts';
+  import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
   import { notify } from '../../ui/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getTypedAhead } from '../editor/typed-ahead.ts';
@@ -58,8 +58,8 @@
     KeyKind,
     unknown
   >;
-  const bucketFault = $derived(nameFault('bucket', bucket));
-  const titleFault = $derived(title === '' ? null : nameFault('key', title));
+  const bucketFault = $derived(validateName('bucket', bucket));
+  const titleFault = $derived(title === '' ? null : validateName('key', title));
 
   $effect(() => {
     const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
@@ -73,7 +73,7 @@
       .rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) })
       .catch(() => null);
     if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
-    neighbours = { record: recordLike(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
+    neighbours = { record: recordTemplate(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
   }
 
   /** Navigating away cancels the page. Compare URLs, because a route event can arrive after the page has opened. */
@@ -109,7 +109,7 @@
    */
   async function continueUnderFreeTitle(wanted: KeyName, free: string): Promise<boolean> {
     taken = wanted;
-    const isWriting = await typedAhead.isWriting();
+    const isWriting = await typedAhead.isTyping();
     if (overlays.open !== 'new-key') return false;
     if (isWriting) notify('info', t('titleChanged', { wanted: visible(wanted.key), title: visible(free) }));
     else if (typedAhead.hasFocus) titleField?.focus();
@@ -196,7 +196,7 @@
     <legend class="visually-hidden">{t('kindLegend')}</legend>
     {#each offered as template (template.kind)}
       {@const Icon = icons[template.kind]}
-      <label title={template.words}>
+      <label title={template.description}>
         <input
           type="radio"
           name="kind"

@@ -16,7 +16,7 @@
   async function remove(): Promise<void> {
     const removed = bucket;
     try {
-      await app.made.forget(removed);
+      await app.createdFolders.forget(removed);
       app.router.replace({ screen: 'keys' });
       notify('success', t('folderRemoved', { folder: visible(removed) }), {
         label: t('undo'),
@@ -29,7 +29,7 @@
 
   async function remake(removed: string): Promise<void> {
     try {
-      await app.made.make(removed);
+      await app.createdFolders.create(removed);
       app.router.go({ screen: 'keys', bucket: removed });
     } catch (error) {
       notify('error', t('folderNotRestored', { folder: visible(removed), reason: messageOf(error) }));
@@ -37,7 +37,7 @@
   }
 </script>
 
-{#if !app.isPhone && app.made.all.includes(bucket)}<Button
+{#if !app.isPhone && app.createdFolders.all.includes(bucket)}<Button
     variant="ghost"
     data-testid="remove-folder"
     onclick={() => void remove()}

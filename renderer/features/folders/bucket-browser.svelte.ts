@@ -6,10 +6,10 @@ import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { PAGE_ROWS } from '../../client/preconnect.ts';
 import {
   entriesIn,
-  folderToPass,
-  grown,
+  folderToSkip,
+  appendEntries,
   idOf,
-  inReadersOrder,
+  sortEntries,
   isFolder,
   lastKeyIn,
   parentOf,
@@ -18,21 +18,21 @@ import {
   type ListEntry,
 } from '../../client/key-tree.ts';
 import { NotePictures } from './note-pictures.ts';
-import { rowsByWords } from '../../client/rows-by-words.ts';
+import { searchRows } from '../../client/search-rows.ts';
 
 /** Later pages are larger, because a user who scrolls this far tends to scroll much further. */
 const LATER_PAGE_ROWS = 1_000;
 /** A reload fetches as many rows as were loaded, up to this limit, to preserve the scroll position. */
-const AGAIN_ROWS_MAX = 5_000;
+const RELOAD_ROWS_MAX = 5_000;
 /** Lists up to this length are loaded completely, because only a complete list can be sorted for display. */
 const ORDERED_ROWS_MAX = 2_000;
 /** Up to this many changed rows are refetched individually; more trigger a reload. */
 const SINGLE_ROWS_MAX = 12;
 const CHANGES_PAUSE_MS = 120;
 /** The delay before repeating a search while the index is incomplete. */
-const WORDS_AGAIN_MS = 3_000;
+const SEARCH_RETRY_MS = 3_000;
 
-const NOTHING_LISTED: Reading = { rows: [], passed: new Set(), next: undefined, partial: [], isMaybeOld: false };
+const NOTHING_LISTED: LoadedPages = { rows: [], passed: new Set(), next: undefined, partial: [], isMaybeOld: false };
 
 type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
   readonly client: Pick<Api, 'keys' | 'search' | 'summaries'>;
@@ -47,7 +47,7 @@ export class BucketBrowser {
   search = $state('');
   entries = $state.raw<readonly ListEntry[]>([]);
   /** The number of pictures that are embedded in notes and hidden by default. */
-  inNotes = $state(0);
+  embeddedPictureCount = $state(0);
   #withPictures = $state(false);
   /** All entries, including the hidden pictures. */
   #all: readonly ListEntry[] = [];
@@ -60,7 +60,7 @@ export class BucketBrowser {
   readonly selected = $derived(this.entries[this.selectedIndex] ?? null);
   readonly #prefix = $derived(this.folder + this.search);
 
-  #read = $state.raw<Reading>(NOTHING_LISTED);
+  #read = $state.raw<LoadedPages>(NOTHING_LISTED);
   /** Full-text search results, shown after the rows whose title starts with the query. */
   #found = $state.raw<readonly KeyRow[]>([]);
   /** False if the search index was incomplete. */
@@ -128,7 +128,7 @@ export class BucketBrowser {
 
   set withPictures(isWanted: boolean) {
     this.#withPictures = isWanted;
-    this.#sift();
+    this.#filterPictures();
   }
 
   select(index: number): void {
@@ -144,7 +144,7 @@ export class BucketBrowser {
     const load = this.#load;
     while (this.next !== undefined && this.error === null) {
       await this.loadMore();
-      if (load !== this.#load || before !== this.selectedId || this.#isReadAnew) return;
+      if (load !== this.#load || before !== this.selectedId || this.#isReloading) return;
     }
     this.select(this.entries.length - 1);
   }
@@ -159,15 +159,15 @@ export class BucketBrowser {
     const { bucket, folder, search } = this;
     if (search === '') return;
     this.finding = true;
-    const { rows, isMore, complete } = await rowsByWords(this.#app.client, { bucket, folder, words: search });
+    const { rows, hasMore, complete } = await searchRows(this.#app.client, { bucket, folder, query: search });
     this.finding = false;
     if (folder !== this.folder || search !== this.search) return;
     this.#found = rows;
     this.isSearched = complete;
-    this.isMoreFound = isMore;
+    this.isMoreFound = hasMore;
     this.#show();
     clearTimeout(this.#wordsTimer);
-    if (!complete && !this.#isClosed) this.#wordsTimer = setTimeout(() => void this.#findWords(), WORDS_AGAIN_MS);
+    if (!complete && !this.#isClosed) this.#wordsTimer = setTimeout(() => void this.#findWords(), SEARCH_RETRY_MS);
   });
 
   get next(): string | undefined {
@@ -184,7 +184,7 @@ export class BucketBrowser {
   }
 
   #readAgain(): Promise<void> {
-    return this.#readTo(Math.min(Math.max(this.#read.rows.length, PAGE_ROWS), AGAIN_ROWS_MAX));
+    return this.#readTo(Math.min(Math.max(this.#read.rows.length, PAGE_ROWS), RELOAD_ROWS_MAX));
   }
 
   async #readTo(count: number): Promise<void> {
@@ -209,8 +209,8 @@ export class BucketBrowser {
 
   /** Loads the next page, or joins the request that is already running. */
   loadMore(): Promise<void> {
-    if (this.next === undefined || this.#isReadAnew) return Promise.resolve();
-    return (this.#more ??= this.#readOn(this.next));
+    if (this.next === undefined || this.#isReloading) return Promise.resolve();
+    return (this.#more ??= this.#readNextPage(this.next));
   }
 
   /** Loads the remaining pages, up to `ORDERED_ROWS_MAX` rows. */
@@ -218,18 +218,18 @@ export class BucketBrowser {
     const load = this.#load;
     while (this.next !== undefined && this.error === null && this.#read.rows.length < ORDERED_ROWS_MAX) {
       await this.loadMore();
-      if (load !== this.#load || this.#isReadAnew) return;
+      if (load !== this.#load || this.#isReloading) return;
     }
   }
 
-  async #readOn(after: string): Promise<void> {
+  async #readNextPage(after: string): Promise<void> {
     const limit = this.#read.rows.length <= PAGE_ROWS ? PAGE_ROWS : LATER_PAGE_ROWS;
     await this.#fetch(
       this.#load,
       () => this.#page(limit, after),
       (page) => {
         this.#read = withPage(this.#read, page, this.#shown);
-        this.#list(grown(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
+        this.#list(appendEntries(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
       },
     );
   }
@@ -253,7 +253,7 @@ export class BucketBrowser {
     return this.#isSearching || key === this.folder ? key : key.slice(this.folder.length);
   }
 
-  get #isReadAnew(): boolean {
+  get #isReloading(): boolean {
     return this.loading && this.#more === undefined;
   }
 
@@ -272,14 +272,14 @@ export class BucketBrowser {
 
   #list(entries: readonly ListEntry[]): void {
     this.#all = this.#ordered(entries);
-    if (!this.#isSearching) this.#pictures.look(this.#all.flatMap((entry) => (isFolder(entry) ? [] : [entry])));
-    this.#sift();
+    if (!this.#isSearching) this.#pictures.update(this.#all.flatMap((entry) => (isFolder(entry) ? [] : [entry])));
+    this.#filterPictures();
   }
 
   /** Hides pictures that are embedded in notes. Search results include them. */
-  #sift(): void {
+  #filterPictures(): void {
     const isWhole = this.#isSearching || this.#withPictures;
-    this.inNotes = this.#isSearching ? 0 : this.#pictures.count;
+    this.embeddedPictureCount = this.#isSearching ? 0 : this.#pictures.count;
     this.entries =
       isWhole || !this.#pictures.isAny
         ? this.#all
@@ -287,13 +287,13 @@ export class BucketBrowser {
   }
 
   #picturesOfNotes(): NotePictures {
-    return new NotePictures({ api: this.#app.client, bucket: this.bucket, onChange: () => this.#sift() });
+    return new NotePictures({ api: this.#app.client, bucket: this.bucket, onChange: () => this.#filterPictures() });
   }
 
   /** Incomplete and very long lists keep the key order, because sorting in new rows would shift the visible ones. */
   #ordered(entries: readonly ListEntry[]): readonly ListEntry[] {
     if (this.next !== undefined) return entries;
-    const ordered = this.#read.rows.length <= ORDERED_ROWS_MAX ? inReadersOrder(entries) : entries;
+    const ordered = this.#read.rows.length <= ORDERED_ROWS_MAX ? sortEntries(entries) : entries;
     const there = new Set(this.#found.length === 0 ? [] : this.#read.rows.map(({ key }) => key));
     return ordered.concat(this.#found.filter(({ key }) => !there.has(key)));
   }
@@ -311,14 +311,14 @@ export class BucketBrowser {
       ...page,
       keys: page.keys.map((row) => ({
         ...row,
-        contentType: this.#once(row.contentType),
-        writtenBy: this.#once(row.writtenBy),
+        contentType: this.#intern(row.contentType),
+        writtenBy: this.#intern(row.writtenBy),
       })),
     };
   }
 
   /** Interns a string. Authors and content types repeat across rows, and make up half of a row's size. */
-  #once(text: string): string {
+  #intern(text: string): string {
     const known = this.#texts.get(text);
     if (known === undefined) this.#texts.set(text, text);
     return known ?? text;
@@ -352,7 +352,7 @@ export class BucketBrowser {
     const beyond = next !== undefined && last !== undefined && key > last.key;
     if (row?.key !== key) this.#read = { ...this.#read, rows: withoutKey(rows, key) };
     else if (!beyond) {
-      this.#pictures.came(row);
+      this.#pictures.onRowWritten(row);
       this.#read = { ...this.#read, rows: withRow(rows, row) };
     }
     this.#show();
@@ -361,7 +361,7 @@ export class BucketBrowser {
 
 /** The pages of a list loaded so far. A subfolder is shown as one row, so the keys of a large subfolder are skipped. */
 
-interface Reading {
+interface LoadedPages {
   /** In key order, without the skipped keys of the folders in `passed`. */
   readonly rows: readonly KeyRow[];
   readonly passed: ReadonlySet<string>;
@@ -377,7 +377,11 @@ interface Reading {
  * Appends a page.
  * @param folder The open folder; `undefined` for a flat list, which skips nothing.
  */
-function withPage({ rows, passed, partial, isMaybeOld }: Reading, page: KeyPage, folder: string | undefined): Reading {
+function withPage(
+  { rows, passed, partial, isMaybeOld }: LoadedPages,
+  page: KeyPage,
+  folder: string | undefined,
+): LoadedPages {
   const read = {
     rows: rows.concat(page.keys),
     passed,
@@ -385,7 +389,7 @@ function withPage({ rows, passed, partial, isMaybeOld }: Reading, page: KeyPage,
     next: page.next,
     isMaybeOld: isMaybeOld || page.maybeStale === true,
   };
-  const passes = page.next === undefined || folder === undefined ? undefined : folderToPass(read.rows, folder);
+  const passes = page.next === undefined || folder === undefined ? undefined : folderToSkip(read.rows, folder);
   // Skip each folder only once: keys that contain the highest characters can sort after the skip cursor.
   if (passes === undefined || passed.has(passes)) return read;
   return { ...read, passed: new Set([...passed, passes]), next: lastKeyIn(passes) };

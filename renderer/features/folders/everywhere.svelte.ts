@@ -13,7 +13,7 @@ export class Everywhere {
    * The number of online members at the last check. Only a larger team can leave a folder without a copy everywhere.
    */
   #membersAsked = 0;
-  #isPutAway = false;
+  #isDismissed = false;
   #offer = $state.raw<EverywhereOffer | null>(null);
   isAnswering = $state(false);
 
@@ -26,9 +26,9 @@ export class Everywhere {
   }
 
   /** Call it whenever the member list changes. A single device needs no check. */
-  async look(members: readonly MemberInfo[]): Promise<void> {
+  async check(members: readonly MemberInfo[]): Promise<void> {
     const count = members.filter(({ status }) => status === 'up').length;
-    if (this.#isPutAway || count < 2 || count <= this.#membersAsked) return;
+    if (this.#isDismissed || count < 2 || count <= this.#membersAsked) return;
     const asked = this.#membersAsked;
     this.#membersAsked = count;
     try {
@@ -50,8 +50,8 @@ export class Everywhere {
   }
 
   /** Hides the prompt until the window is reopened. */
-  putAway(): void {
-    this.#isPutAway = true;
+  dismiss(): void {
+    this.#isDismissed = true;
     this.#offer = null;
   }
 }

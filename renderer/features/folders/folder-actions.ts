@@ -15,8 +15,8 @@ export function folderActions(
   bucket: string,
 ): readonly FolderAction[] {
   return [
-    { id: 'rename-folder', label: t('renameFolder'), run: () => moves.ask({ bucket, key: '', isFolder: true }) },
-    { id: 'open-back', label: t('restoreFolder'), run: () => overlays.showBack(bucket, null) },
+    { id: 'rename-folder', label: t('renameFolder'), run: () => moves.openDialog({ bucket, key: '', isFolder: true }) },
+    { id: 'open-back', label: t('restoreFolder'), run: () => overlays.showRestore(bucket, null) },
     { id: 'open-trash', label: t('trash'), key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
     { id: 'bucket-settings', label: t('folderSettings'), run: () => router.go({ screen: 'folder', bucket }) },
   ];

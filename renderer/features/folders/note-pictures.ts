@@ -5,7 +5,7 @@
 import type { Api, KeyRow } from '../../../main/contract/index.ts';
 import { isPicture } from '../files/kinds.ts';
 import { destinationOf } from '../../../main/shared/links/targets.ts';
-import { thingOf } from '../../../main/shared/content-type.ts';
+import { recordKindOf } from '../../../main/shared/content-type.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
 type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
@@ -64,25 +64,25 @@ export class NotePictures {
   }
 
   /** Call it when a row was just written. A new picture is hidden briefly. */
-  came({ key, contentType }: Row): void {
+  onRowWritten({ key, contentType }: Row): void {
     if (!isPicture(contentType) || this.#pictures.has(key)) return;
     this.#new.add(key);
     this.#after(NEW_PICTURE_MS, () => this.#new.delete(key));
   }
 
   /** Updates the state from the rows directly in the folder. A folder without pictures causes no requests. */
-  look(rows: readonly Row[]): void {
+  update(rows: readonly Row[]): void {
     const pictures = new Set(rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key));
     if (this.#pictures.size === 0 && pictures.size > 0)
       this.#after(HIDE_UNCHECKED_MS, () => (this.#hidesUnchecked = false));
     this.#pictures = pictures;
-    const hasPictures = ({ contentType }: Row): boolean => ['Note', 'Record'].includes(thingOf(contentType));
+    const hasPictures = ({ contentType }: Row): boolean => ['Note', 'Record'].includes(recordKindOf(contentType));
     this.#notes = this.#pictures.size === 0 ? [] : rows.filter(hasPictures).slice(0, NOTES_MAX);
     this.#settle();
-    if (this.#pictures.size > 0) void this.#ask();
+    if (this.#pictures.size > 0) void this.#fetch();
   }
 
-  readonly #ask = oneAtATime(async () => {
+  readonly #fetch = oneAtATime(async () => {
     const { api, bucket, onChange } = this.#init;
     const unasked = (): readonly Row[] =>
       this.#notes.filter(({ key, writtenAt }) => this.#shown.get(key)?.writtenAt !== writtenAt).slice(0, AT_ONCE_MAX);

@@ -21,7 +21,7 @@ export interface Move {
   /** The item to focus and the caret offset in it. A `null` key is the input for a new item. */
   readonly focus: { readonly key: string | null; readonly at: number };
   /** The announcement for screen readers. */
-  readonly said: string;
+  readonly announcement: string;
 }
 
 /** Splits the item at the caret. At the very start of the text, it inserts an empty item above instead. */
@@ -37,10 +37,14 @@ export function enter(
   const focus = { key: JSON.stringify(id), at: 0 };
   if (from === 0 && to === 0 && text !== '') {
     const before = insertItems(source, items[index - 1]?.key ?? null, [{ id, text: '', done: false }]);
-    return { source: before, focus, said: t('itemAddedAbove') };
+    return { source: before, focus, announcement: t('itemAddedAbove') };
   }
   const kept = from === text.length ? source : setItemText(source, key, text.slice(0, from));
-  return { source: insertItems(kept, key, [{ id, text: text.slice(to), done: false }]), focus, said: t('itemAdded') };
+  return {
+    source: insertItems(kept, key, [{ id, text: text.slice(to), done: false }]),
+    focus,
+    announcement: t('itemAdded'),
+  };
 }
 
 /**
@@ -58,13 +62,13 @@ export function paste(
   const last = fresh.at(-1);
   const focus = { key: JSON.stringify(last?.id ?? ''), at: last?.text.length ?? 0 };
   const item = items[indexOf(items, key)];
-  if (item === undefined || key === null) return { source: appendItems(source, fresh), focus, said };
+  if (item === undefined || key === null) return { source: appendItems(source, fresh), focus, announcement: said };
   const [first, ...others] = fresh;
   const [head, tail] = [item.text.slice(0, caret.from), item.text.slice(caret.to)];
   const begun = setItemText(source, key, head + (first?.text ?? ''));
   const ticked = item.text === '' && first?.done === true ? setItemDone(begun, key, true) : begun;
   const ended = others.map((one) => (one === last ? { ...one, text: one.text + tail } : one));
-  return { source: insertItems(ticked, key, ended), focus, said };
+  return { source: insertItems(ticked, key, ended), focus, announcement: said };
 }
 
 /** Removes an item and focuses its neighbour among the visible items, `shown`. */
@@ -78,7 +82,7 @@ export function remove(
   const [before, behind] = [shown[index - 1], shown[index + 1]];
   const next = towards === 'before' ? (before ?? behind) : (behind ?? before);
   const at = next === before ? (next?.text.length ?? 0) : 0;
-  return { source: removeItem(source, key), focus: { key: next?.key ?? null, at }, said: t('itemRemoved') };
+  return { source: removeItem(source, key), focus: { key: next?.key ?? null, at }, announcement: t('itemRemoved') };
 }
 
 /** Moves an item past its visible neighbour. Returns `undefined` at either end of the list. */
@@ -93,7 +97,7 @@ export function shift(
   return next === undefined ? undefined : moveItem(source, key, indexOf(items, next.key));
 }
 
-export function placeWords(items: readonly ChecklistItem[], key: string): string {
+export function positionText(items: readonly ChecklistItem[], key: string): string {
   return t('itemPosition', { position: String(indexOf(items, key) + 1), count: String(items.length) });
 }
 

@@ -130,7 +130,10 @@ function rowsOf(root: SourceNode): List | undefined {
 }
 
 /** Reuses the objects of unchanged items, so that only changed rows render again. */
-export function withKept(before: readonly ChecklistItem[], after: readonly ChecklistItem[]): readonly ChecklistItem[] {
+export function reuseUnchanged(
+  before: readonly ChecklistItem[],
+  after: readonly ChecklistItem[],
+): readonly ChecklistItem[] {
   const known = new Map(before.map((item) => [item.key, item]));
   return after.map((item) => {
     const was = known.get(item.key);

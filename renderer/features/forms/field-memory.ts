@@ -2,7 +2,7 @@
  * Tracks the identity of fields while a record is edited. A field keeps its row when it is renamed, and keeps its
  * control while the user types, even if a text such as "2026-11-20" looks like a date.
  */
-import { staysAs, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
+import { canShowAs, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
 
 export interface ShownField extends RecordField {
   /** Stable while the form is open. */
@@ -54,7 +54,7 @@ export class FieldMemory {
   #recall(field: RecordField): Known {
     const known = this.#known.get(field.name);
     if (known === undefined) return { key: this.#key(), shown: field.kind };
-    return staysAs(known.shown, field) ? known : { ...known, shown: field.kind };
+    return canShowAs(known.shown, field) ? known : { ...known, shown: field.kind };
   }
 
   #key(): string {

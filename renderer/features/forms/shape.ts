@@ -2,7 +2,7 @@
  * Decides which form can show a JSON text, or why none can. The structure alone decides, so values need no type marker.
  */
 import { isEmptyArray, readChecklist, type ChecklistItem } from './checklist.ts';
-import { parseSource, type SourceFault } from '../../../main/shared/merge/json-source.ts';
+import { parseSource, type JsonSyntaxError } from '../../../main/shared/merge/json-source.ts';
 import { readRecord, type RecordField } from '../../../main/shared/fields/record.ts';
 import { t } from './messages.ts';
 
@@ -16,7 +16,7 @@ export type Shape =
   | { readonly form: 'record'; readonly fields: readonly RecordField[] }
   /** The text is empty. */
   | { readonly form: 'none'; readonly is: 'blank' }
-  | { readonly form: 'none'; readonly is: 'fault'; readonly fault: SourceFault }
+  | { readonly form: 'none'; readonly is: 'fault'; readonly fault: JsonSyntaxError }
   | { readonly form: 'none'; readonly is: 'unfit'; readonly why: string };
 
 /** Beyond these limits, a form is slower than the source editor. */

@@ -5,7 +5,7 @@ import { t } from './messages.ts';
 export interface Template {
   readonly kind: KeyKind;
   readonly label: string;
-  readonly words: string;
+  readonly description: string;
   /** The initial text. It is not stored until the user saves. */
   readonly text: string;
 }
@@ -25,7 +25,7 @@ export function templateOf(kind: KeyKind): Template {
     get label() {
       return t(kind);
     },
-    get words() {
+    get description() {
       return t(`${kind}Description`);
     },
     text: FIRST_TEXTS[kind],

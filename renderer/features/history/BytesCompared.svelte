@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Compares two binary values by size, type and fingerprint. */
   import type { BytesFacts } from './compare.ts';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -29,7 +29,7 @@
         {#if facts === null}
           <td colspan="3">{t('deletedValue')}</td>
         {:else}
-          <td>{sizeWords(facts.bytes)}</td><td>{facts.contentType}</td><td class="hash">{facts.hash}</td>
+          <td>{formatSize(facts.bytes)}</td><td>{facts.contentType}</td><td class="hash">{facts.hash}</td>
         {/if}
       </tr>
     {/each}

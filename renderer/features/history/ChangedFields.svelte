@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the fields that one save changed, with their old and new values. */
-  import { valueWords } from './change-words.ts';
+  import { formatValue } from './describe-change.ts';
   import type { RecordSave } from './record-saves.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { t } from './messages.ts';
@@ -23,17 +23,17 @@
       {#if after === undefined}
         <span>
           <Message parts={t.rich('fieldRemoved')}>
-            {#snippet value()}<del>{visibleText(valueWords(before))}</del>{/snippet}
+            {#snippet value()}<del>{visibleText(formatValue(before))}</del>{/snippet}
           </Message>
         </span>
       {:else if before === undefined}
         <span>
           <Message parts={t.rich('fieldAdded')}>
-            {#snippet value()}<ins>{visibleText(valueWords(after))}</ins>{/snippet}
+            {#snippet value()}<ins>{visibleText(formatValue(after))}</ins>{/snippet}
           </Message>
         </span>
       {:else}
-        <span><del>{visibleText(valueWords(before))}</del> → <ins>{visibleText(valueWords(after))}</ins></span>
+        <span><del>{visibleText(formatValue(before))}</del> → <ins>{visibleText(formatValue(after))}</ins></span>
       {/if}
     </li>
   {/each}

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Shows the changes since the selected version. */
   import type { KeyHistory } from './key-history.svelte.ts';
-  import { writerOf, writerWords } from '../../client/writer.ts';
-  import { momentWords } from '../../client/timestamps.ts';
+  import { writerOf, writerText } from '../../client/writer.ts';
+  import { formatTimestamp } from '../../client/timestamps.ts';
   import { pageThen } from './page-then.ts';
   import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
@@ -22,7 +22,7 @@
   const then = $derived(
     history.chosen === null
       ? ''
-      : `${writerWords(writerOf(history.chosen))}, ${momentWords(history.chosen.writtenAt, app.clock.nowMs)}`,
+      : `${writerText(writerOf(history.chosen))}, ${formatTimestamp(history.chosen.writtenAt, app.clock.nowMs)}`,
   );
 
   const heading = $derived.by(() => {

@@ -5,14 +5,14 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import Progress from '../../ui/Progress.svelte';
-  import { momentWithin, momentWords, wholeMoment } from '../../client/timestamps.ts';
-  import { readMoment } from './read-moment.ts';
+  import { formatTimestampInline, formatTimestamp, formatFullTimestamp } from '../../client/timestamps.ts';
+  import { parsePastTime } from './parse-time.ts';
   import { compareNames } from '../../ui/name-order.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { GoingBack, type BackPhase } from './restore.svelte.ts';
-  import { besideWords } from '../../client/missed-words.ts';
+  import { FolderRestore, type RestorePhase } from './restore.svelte.ts';
+  import { notComparedText } from '../../client/offline-text.ts';
   import type { Restore } from '../../context/restores.svelte.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
@@ -27,7 +27,7 @@
   let { bucket, keys, gone }: Props = $props();
 
   const app = getApp();
-  const back = untrack(() => (gone instanceof GoingBack ? gone : new GoingBack(app.client, bucket, keys)));
+  const back = untrack(() => (gone instanceof FolderRestore ? gone : new FolderRestore(app.client, bucket, keys)));
   const SHOWN_STEP = 6;
   const HOUR_MS = 3_600_000;
   const AGO: readonly (readonly [string, number])[] = [
@@ -40,7 +40,7 @@
   const what = $derived(
     keys === null ? visible(bucket) : keys.length === 1 ? visible(keys[0] ?? '') : t('records', { count: keys.length }),
   );
-  const TITLES: Readonly<Record<BackPhase, string>> = {
+  const TITLES: Readonly<Record<RestorePhase, string>> = {
     choose: t('titleChoose'),
     looking: t('titleLooking'),
     review: t('titleReview'),
@@ -51,10 +51,10 @@
   };
   /** Shows how the typed text is interpreted, including the implied time of day. */
   const hint = $derived.by(() => {
-    const at = readMoment(back.time, app.clock.nowMs);
-    return typeof at === 'number' ? wholeMoment(at) : t('timeHint');
+    const at = parsePastTime(back.time, app.clock.nowMs);
+    return typeof at === 'number' ? formatFullTimestamp(at) : t('timeHint');
   });
-  const beside = $derived(besideWords(back.away, (member) => app.nameOf(member)));
+  const beside = $derived(notComparedText(back.away, (member) => app.nameOf(member)));
   let most = $state(SHOWN_STEP);
   const shown = $derived([...back.found].sort((a, b) => compareNames(a.key, b.key)).slice(0, most));
   const counts = $derived(
@@ -87,7 +87,7 @@
     else app.overlays.close();
   }
 
-  function wordsAt(ms: number, say = momentWords): string {
+  function wordsAt(ms: number, say = formatTimestamp): string {
     return say(new Date(ms).toISOString(), app.clock.nowMs);
   }
 
@@ -97,13 +97,13 @@
   }
 
   function run(): void {
-    app.wentBack.add(back);
+    app.restores.add(back);
     void back.run();
   }
 
   function look(event: SubmitEvent): void {
     event.preventDefault();
-    void back.look();
+    void back.preview();
   }
 </script>
 
@@ -114,21 +114,21 @@
       <Field
         label={t('time')}
         bind:value={back.time}
-        error={back.fault}
+        error={back.timeError}
         {hint}
         data-testid="back-time"
         onfocus={({ currentTarget }) => currentTarget.select()}
       />
       <div class="ago">
-        {#each AGO as [words, ms] (words)}<Button onclick={() => void back.look(Date.now() - ms)}>
+        {#each AGO as [words, ms] (words)}<Button onclick={() => void back.preview(Date.now() - ms)}>
             {words}
           </Button>{/each}
       </div>
-      {#if back.many.length > 0}
+      {#if back.bulkEdits.length > 0}
         <ul class="many" aria-label={t('bulkEdits')}>
-          {#each back.many as { by, count: number, firstMs, beforeMs } (`${by} ${firstMs}`)}
+          {#each back.bulkEdits as { by, count: number, firstMs, beforeMs } (`${by} ${firstMs}`)}
             <li>
-              <button type="button" data-testid="back-many" onclick={() => void back.look(beforeMs)}>
+              <button type="button" data-testid="back-many" onclick={() => void back.preview(beforeMs)}>
                 <span>{t('beforeBulkEdit', { name: writerShort(app.writerOf(by)), count: number })}</span><span
                   class="note"
                 >
@@ -163,7 +163,7 @@
       <ul>
         {#each shown as { key, becomes } (key)}<li>
             <span class="name">{visible(key)}</span><span class="note" data-testid="back-becomes">
-              {visibleText(back.words.get(key) ?? BECOMES[becomes])}
+              {visibleText(back.descriptions.get(key) ?? BECOMES[becomes])}
             </span>
           </li>{/each}
       </ul>
@@ -179,7 +179,11 @@
   {:else if back.phase === 'done'}
     <p role="status" data-testid="back-done">
       {back.file === null
-        ? t('restoredRecords', { count: back.written, folder: visible(bucket), time: wordsAt(back.at, momentWithin) })
+        ? t('restoredRecords', {
+            count: back.written,
+            folder: visible(bucket),
+            time: wordsAt(back.at, formatTimestampInline),
+          })
         : t('importedRecords', { count: back.written, folder: visible(bucket), file: visible(back.file) })}
     </p>
     {#if back.written > 0}<p class="note">
@@ -189,8 +193,8 @@
     {#if back.unfinished > 0}<p data-testid="back-unfinished">
         {t('endedEarly', { count: back.unfinished })}
       </p>{/if}
-    {#if back.passed.length > 0}<p data-testid="back-passed">
-        {t('changedSincePreview', { names: named(back.passed) })}
+    {#if back.skipped.length > 0}<p data-testid="back-passed">
+        {t('changedSincePreview', { names: named(back.skipped) })}
       </p>{/if}
   {:else}
     <p role="status" data-testid="back-done">{t('undoneRecords', { count: back.undone })}</p>
@@ -204,7 +208,7 @@
     </p>
   {/if}
   {#if beside !== '' && back.phase === 'review'}<p class="note" data-testid="back-beside">{beside}</p>{/if}
-  {#if back.trouble !== null}<p class="fault" role="alert">{t('brokeOff', { reason: back.trouble })}</p>{/if}
+  {#if back.error !== null}<p class="fault" role="alert">{t('brokeOff', { reason: back.error })}</p>{/if}
   {#snippet footer()}
     {#if back.isRunning}
       <Button data-testid="back-stop" onclick={() => back.stop()}>{t('stop')}</Button>

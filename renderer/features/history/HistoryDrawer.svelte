@@ -8,12 +8,12 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { emptyWords, historyNotes, listed } from '../../client/history-messages.ts';
+  import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { KeyHistory } from './key-history.svelte.ts';
-  import { trustPorts } from './trust-ports.ts';
+  import { historyPorts } from './ports.ts';
   import Comparison from './Comparison.svelte';
   import VersionList from './VersionList.svelte';
   import { t } from './messages.ts';
@@ -30,7 +30,7 @@
 
   const app = getApp();
   const history = untrack(
-    () => new KeyHistory({ ...trustPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
+    () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
   );
   onDestroy(() => history.close());
 
@@ -38,7 +38,7 @@
   const notes = $derived(
     loaded === null ? [] : historyNotes(loaded.history, loaded.kept, (member) => app.nameOf(member)),
   );
-  const empty = $derived(loaded === null ? null : emptyWords(loaded.history, loaded.kept, history.isDeleted));
+  const empty = $derived(loaded === null ? null : emptyHistoryText(loaded.history, loaded.kept, history.isDeleted));
   const count = $derived(history.versions.length);
   const description = $derived(
     loaded === null || count === 0
@@ -78,7 +78,7 @@
     <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.error}</Banner>
   {/if}
   {#each notes as note (note.kind)}
-    <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.words}</Banner>
+    <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>
   {/each}
   {#if history.unfinished !== null}
     <Banner tone="warn" testid="history-unfinished">
@@ -87,7 +87,7 @@
       {#snippet actions()}<Button
           busy={history.restoring}
           data-testid="history-go-on"
-          onclick={() => void history.goOn()}
+          onclick={() => void history.resume()}
         >
           {t('resume')}
         </Button>{/snippet}
@@ -96,11 +96,11 @@
     {@const writers = new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
-      <Message parts={t.rich('autoMerged', { names: listed([...writers]) })} />
+      <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />
       {#snippet actions()}<Button
           busy={history.restoring}
           data-testid="history-apart"
-          onclick={() => void history.takeApart()}
+          onclick={() => void history.undoMerge()}
         >
           {t('takeApart')}
         </Button>{/snippet}

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { writerShort, writerWords } from '../../client/writer.ts';
+  import { writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import { t } from './messages.ts';
@@ -23,7 +23,7 @@
   const refusal = $derived(trash.refusalOf(row));
   const writer = $derived(app.writerOf(row.writtenBy));
   const by = $derived(
-    row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerWords(writer) }),
+    row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerText(writer) }),
   );
 </script>
 
@@ -46,7 +46,7 @@
     <History aria-hidden="true" /><Message parts={t.rich('rowHistory', { name: visible(row.key) })} {hidden} />
   </Button>
   <Button
-    busy={trash.isBringing(row)}
+    busy={trash.isUndeleting(row)}
     disabled={trash.isBusy}
     data-testid="trash-undelete"
     onclick={() => void trash.undelete(row)}

@@ -11,10 +11,10 @@
   import type { Route } from '../../context/screens.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { TeamTrash, type DeletedRow } from './team-trash.svelte.ts';
-  import { trustPorts } from './trust-ports.ts';
+  import { historyPorts } from './ports.ts';
   import HistoryDrawer from './HistoryDrawer.svelte';
   import TrashRows from './TrashRows.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -25,7 +25,7 @@
   let { bucket }: Props = $props();
 
   const app = getApp();
-  const trash = untrack(() => new TeamTrash(trustPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
+  const trash = untrack(() => new TeamTrash(historyPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
   onDestroy(() => trash.close());
   /** The row whose history drawer is open. */
   let looking = $state.raw<DeletedRow | null>(null);

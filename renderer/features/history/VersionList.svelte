@@ -2,11 +2,11 @@
   /** Lists the versions, newest first, with author, device and time. */
   import { GitMerge, Trash2 } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
-  import { momentWords } from '../../client/timestamps.ts';
+  import { formatTimestamp } from '../../client/timestamps.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { KeyHistory } from './key-history.svelte.ts';
   import ChangedFields from './ChangedFields.svelte';
-  import { writerOf, writerShort, writerWords } from '../../client/writer.ts';
+  import { writerOf, writerShort, writerText } from '../../client/writer.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -19,11 +19,11 @@
 
 <div class="versions">
   {#if history.current !== null}
-    {@const name = writerWords(writerOf(history.current))}
+    {@const name = writerText(writerOf(history.current))}
     <div class="now" data-testid="history-now">
       <strong>{t('now')}</strong>
       <span>
-        {history.isDeleted ? t('currentDeletedBy', { name }) : name}, {momentWords(
+        {history.isDeleted ? t('currentDeletedBy', { name }) : name}, {formatTimestamp(
           history.current.writtenAt,
           app.clock.nowMs,
         )}
@@ -57,8 +57,8 @@
         }}
       >
         <Avatar name={writerShort(writerOf(version))} size="small" />
-        <span class="when">{momentWords(version.writtenAt, app.clock.nowMs)}</span>
-        <span class="who" title={writerWords(writerOf(version))}>{writerWords(writerOf(version))}</span>
+        <span class="when">{formatTimestamp(version.writtenAt, app.clock.nowMs)}</span>
+        <span class="who" title={writerText(writerOf(version))}>{writerText(writerOf(version))}</span>
         {#if version.origin === 'merged'}<span class="merged">
             <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
           </span>{/if}

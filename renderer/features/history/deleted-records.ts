@@ -1,7 +1,7 @@
 /** The undo step for records that were deleted together. Redo skips records that have changed in the meantime. */
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
-import { alike, kindOf } from '../../../main/shared/merge/versions.ts';
-import { takeBack, undoOfWrite } from './restoring.ts';
+import { groupEqual, kindOf } from '../../../main/shared/merge/versions.ts';
+import { runUndo, undoOfWrite } from './undo.ts';
 import type { Undo } from '../conflicts/model/saving.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { messageOf, type Client } from '../../client/client.ts';
@@ -71,7 +71,7 @@ export class DeletedRecords implements RecordStep {
     this.#gone = [];
     const failed: Deleted[] = [];
     await eachLimit(taking, AT_ONCE, async (one) => {
-      await takeBack(this.#ports.client, one.undo).catch(() => failed.push(one));
+      await runUndo(this.#ports.client, one.undo).catch(() => failed.push(one));
     });
     // Append, because a redo may have deleted other records in the meantime.
     this.#gone = [...this.#gone, ...failed];
@@ -100,11 +100,11 @@ export class DeletedRecords implements RecordStep {
     if (gone.length > 0) this.#ports.onGone(gone.map(({ name }) => name));
     const [first, ...others] = stayed;
     if (first === undefined)
-      return gone.length === 0 ? null : { tone: 'success', text: deletedWords(gone), step: this };
+      return gone.length === 0 ? null : { tone: 'success', text: deletedMessage(gone), step: this };
     const more = others.length === 0 ? '' : ` ${t('moreStay', { count: others.length })}`;
     return gone.length === 0
       ? { tone: 'info', text: first + more }
-      : { tone: 'info', text: `${deletedWords(gone)}. ${first}${more}`, step: this };
+      : { tone: 'info', text: `${deletedMessage(gone)}. ${first}${more}`, step: this };
   }
 
   /** Returns `null` if another user has already deleted the record, so that an undo here does not revert their deletion. */
@@ -118,7 +118,7 @@ export class DeletedRecords implements RecordStep {
   }
 }
 
-export function deletedWords(gone: readonly Deleted[]): string {
+export function deletedMessage(gone: readonly Deleted[]): string {
   return t('deleted', countAndName(gone));
 }
 
@@ -129,7 +129,7 @@ function countAndName(records: readonly Deleted[]): { readonly count: number; re
 /** Compares contents only, ignoring authors and order. */
 function isSame(was: readonly Sibling[], now: readonly Sibling[]): boolean {
   const kind = kindOf([...was, ...now]);
-  const count = (versions: readonly Sibling[]): number => alike(versions, kind).length;
+  const count = (versions: readonly Sibling[]): number => groupEqual(versions, kind).length;
   return count(was) === count(now) && count([...was, ...now]) === count(now);
 }
 

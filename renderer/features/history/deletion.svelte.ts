@@ -4,7 +4,7 @@
  */
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { deletedWords, DeletedRecords, deleteSeen, whyNotDeleted, type Deleted } from './deleted-records.ts';
+import { deletedMessage, DeletedRecords, deleteSeen, whyNotDeleted, type Deleted } from './deleted-records.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
@@ -13,7 +13,7 @@ import { t } from './messages.ts';
 const AT_ONCE = 8;
 
 /** Options of the caller that opens the confirmation. */
-export interface AskedThere {
+export interface DeletionOptions {
   /** An alternative action to offer, such as clearing cells. */
   readonly instead?: { readonly label: string; readonly run: () => void };
   /** Called after the deletion and after each redo. */
@@ -24,13 +24,13 @@ export interface AskedThere {
 
 export class Deletion {
   readonly #app: App;
-  #there: AskedThere = {};
+  #there: DeletionOptions = {};
   /** Each record as it was when the confirmation opened, or `null` if the read failed. */
   #seen: Promise<ReadonlyMap<KeyName, ReadResult | null>> = Promise.resolve(new Map());
   #isStopped = false;
   /** The records to delete, or `null` while the confirmation is closed. */
   asked = $state.raw<readonly KeyName[] | null>(null);
-  instead = $state.raw<AskedThere['instead']>(undefined);
+  instead = $state.raw<DeletionOptions['instead']>(undefined);
   busy = $state(false);
   done = $state(0);
   error = $state<string | null>(null);
@@ -43,7 +43,7 @@ export class Deletion {
     this.askAll([name]);
   }
 
-  askAll(names: readonly KeyName[], there: AskedThere = {}): void {
+  askAll(names: readonly KeyName[], there: DeletionOptions = {}): void {
     if (this.busy || names.length === 0) return;
     [this.error, this.done, this.asked, this.#there, this.instead, this.#isStopped] = [
       null,
@@ -117,7 +117,7 @@ export class Deletion {
     const { onGone = () => undefined, onDeleted } = this.#there;
     const step = new DeletedRecords({ client, moves, onGone }, gone);
     const undo = onDeleted?.(step) ?? (() => void step.undo());
-    notify('success', deletedWords(gone), { label: t('undo'), onClick: undo });
+    notify('success', deletedMessage(gone), { label: t('undo'), onClick: undo });
     onGone(gone.map(({ name }) => name));
   }
 }

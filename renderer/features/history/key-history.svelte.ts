@@ -11,8 +11,8 @@ import type {
 } from '../../../main/contract/index.ts';
 import { compare } from './compare.ts';
 import { recordSaves } from './record-saves.ts';
-import { momentWithin } from '../../client/timestamps.ts';
-import { takeBack, type RestoreApi, deleteAgain, undoOfWrite } from './restoring.ts';
+import { formatTimestampInline } from '../../client/timestamps.ts';
+import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
 import { isChange, isCode, messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
@@ -22,7 +22,7 @@ import { t } from './messages.ts';
 import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.ts';
 
 export interface HistoryPorts {
-  readonly api: RestoreApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion'>;
+  readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion'>;
 
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
@@ -39,7 +39,7 @@ interface Loaded {
 }
 
 /** Interrupted undos by client and key. They outlive the drawer, so that reopening it can resume them. */
-const brokenOff = new WeakMap<RestoreApi, Map<string, Undo>>();
+const brokenOff = new WeakMap<UndoApi, Map<string, Undo>>();
 
 export class KeyHistory {
   readonly name: KeyName;
@@ -157,12 +157,12 @@ export class KeyHistory {
   }
 
   /** Undoes an automatic merge. The restored siblings must then be merged by hand. */
-  async takeApart(): Promise<void> {
+  async undoMerge(): Promise<void> {
     const { loaded, current } = this;
     const merge = loaded?.history.merge;
     if (loaded === null || merge === undefined || current === null) return;
     const value = { ...current, value: current.value ?? '' };
-    await this.#bringBack(
+    await this.#runUndo(
       undoOf(
         this.name,
         { ...merge, siblings: merge.versions },
@@ -172,16 +172,16 @@ export class KeyHistory {
   }
 
   /** Resumes an interrupted undo. */
-  async goOn(): Promise<void> {
-    if (this.unfinished !== null) await this.#bringBack(this.unfinished);
+  async resume(): Promise<void> {
+    if (this.unfinished !== null) await this.#runUndo(this.unfinished);
   }
 
   /** @param files Attachments that the restore undeleted. */
-  async #bringBack(undo: Undo, files: readonly UndeletedKey[] = []): Promise<void> {
+  async #runUndo(undo: Undo, files: readonly UndeletedKey[] = []): Promise<void> {
     const { api, announce, onWritten } = this.#ports;
     this.restoring = true;
     try {
-      await takeBack(api, undo, (left) => this.#keep(left));
+      await runUndo(api, undo, (left) => this.#keep(left));
       this.#keep(null);
       onWritten();
       // A file that cannot be deleted again simply stays in its folder.
@@ -214,8 +214,8 @@ export class KeyHistory {
         'success',
         write.siblings > 1
           ? t('restoredBeside', { name })
-          : t('restored', { name, time: momentWithin(chosen.writtenAt, Date.now()) }),
-        () => void this.#bringBack(undoOfWrite(this.name, loaded.current, write, content), undeleted),
+          : t('restored', { name, time: formatTimestampInline(chosen.writtenAt, Date.now()) }),
+        () => void this.#runUndo(undoOfWrite(this.name, loaded.current, write, content), undeleted),
       );
       onWritten();
       return true;

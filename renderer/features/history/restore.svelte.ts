@@ -9,14 +9,14 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, KeyRow, RestoredKey, RestorePart } from '../../../main/contract/index.ts';
-import { changeWords } from './change-words.ts';
-import { manyChanged, momentBefore, writtenSince, type KeyWrite, type ManyChanged } from './many-changed.ts';
-import { momentWords } from '../../client/timestamps.ts';
-import { readMoment } from './read-moment.ts';
+import { describeChange } from './describe-change.ts';
+import { findBulkEdits, timeBefore, writtenSince, type KeyWrite, type RestorePoint } from './bulk-edits.ts';
+import { formatTimestamp } from '../../client/timestamps.ts';
+import { parsePastTime } from './parse-time.ts';
 import { isCode, messageOf } from '../../client/client.ts';
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
 
-export type BackPhase = 'choose' | 'looking' | 'review' | 'running' | 'done' | 'undoing' | 'undone';
+export type RestorePhase = 'choose' | 'looking' | 'review' | 'running' | 'done' | 'undoing' | 'undone';
 
 type BackApi = Pick<Api, 'restorePart' | 'undoRestore' | 'keys' | 'get' | 'history'>;
 
@@ -29,30 +29,30 @@ const ROWS_A_PAGE = 1_000;
 const HISTORIES_MAX = 1_000;
 const HISTORIES_AT_ONCE = 16;
 
-export class GoingBack {
+export class FolderRestore {
   readonly #api: BackApi;
   readonly bucket: string;
   /** `null` for the whole folder. */
   readonly keys: readonly string[] | null;
   /** Counts previews, so that late responses for an earlier preview can be ignored. */
-  #looks = 0;
+  #previews = 0;
   #restored = $state.raw<readonly RestoredKey[]>([]);
   #isStopped = false;
 
   /** The name of the imported file, or `null` for a restore. */
   file: string | null = null;
 
-  phase = $state<BackPhase>('choose');
+  phase = $state<RestorePhase>('choose');
   /** The text of the time field. */
   time = $state('');
   /** The previewed time in wall-clock milliseconds. It is stored because "10 minutes ago" changes its meaning. */
   at = $state(0);
   /** The validation error of the time field, set on submit. */
-  fault = $state<string | null>(null);
+  timeError = $state<string | null>(null);
   /** Bulk edits to suggest as restore points. */
-  many = $state.raw<readonly ManyChanged[]>([]);
+  bulkEdits = $state.raw<readonly RestorePoint[]>([]);
   /** The description of each record's change, by key. `describe()` fills it. */
-  readonly words = new SvelteMap<string, string>();
+  readonly descriptions = new SvelteMap<string, string>();
   /** The records that the restore would change. */
   found = $state.raw<readonly RestoredKey[]>([]);
   /** Records whose state at that time is unknown. */
@@ -63,23 +63,23 @@ export class GoingBack {
   /** The number of records processed in the current phase. */
   done = $state(0);
   /** Records skipped because they changed after the preview. */
-  passed = $state.raw<readonly string[]>([]);
+  skipped = $state.raw<readonly string[]>([]);
   /** The number of records that a stopped or failed restore did not reach. */
   unfinished = $state(0);
   /** The number of records that the undo has reverted. */
   undone = $state(0);
   /** Records that the undo skipped because they changed after the restore. */
   left = $state.raw<readonly string[]>([]);
-  trouble = $state<string | null>(null);
+  error = $state<string | null>(null);
 
   constructor(api: BackApi, bucket: string, keys: readonly string[] | null) {
     [this.#api, this.bucket, this.keys] = [api, bucket, keys];
-    this.time = momentWords(new Date(Date.now() - 3_600_000).toISOString(), Date.now());
+    this.time = formatTimestamp(new Date(Date.now() - 3_600_000).toISOString(), Date.now());
   }
 
   /** Creates the finished state for a spreadsheet import, so that it can be undone. */
-  static imported(api: BackApi, bucket: string, file: string, restored: readonly RestoredKey[]): GoingBack {
-    const back = new GoingBack(api, bucket, null);
+  static imported(api: BackApi, bucket: string, file: string, restored: readonly RestoredKey[]): FolderRestore {
+    const back = new FolderRestore(api, bucket, null);
     [back.file, back.at, back.#restored, back.phase] = [file, Date.now(), restored, 'done'];
     return back;
   }
@@ -103,20 +103,20 @@ export class GoingBack {
     }
     const wanted = this.keys === null ? undefined : new Set(this.keys);
     const some = wanted === undefined ? rows : rows.filter(({ key }) => wanted.has(key));
-    this.many =
+    this.bulkEdits =
       (isWhole ? await this.#worksIn(some) : null) ??
-      manyChanged(some).map((work) => ({ ...work, beforeMs: momentBefore(work, some) }));
+      findBulkEdits(some).map((work) => ({ ...work, beforeMs: timeBefore(work, some) }));
   }
 
   /**
    * Finds the exact start of each bulk edit by fetching the histories of all records written since the oldest one.
    * Returns `null` if there are too many histories or one cannot be read.
    */
-  async #worksIn(rows: readonly KeyRow[]): Promise<readonly ManyChanged[] | null> {
+  async #worksIn(rows: readonly KeyRow[]): Promise<readonly RestorePoint[] | null> {
     const writes: KeyWrite[] = [...rows];
     const asked = new Set<string>();
     while (!this.#isStopped) {
-      const works = manyChanged(writes);
+      const works = findBulkEdits(writes);
       const more =
         works.length === 0
           ? []
@@ -150,16 +150,16 @@ export class GoingBack {
 
   /** Fetches the change descriptions for the given records, one at a time. */
   async describe(found: readonly RestoredKey[]): Promise<void> {
-    const looks = this.#looks;
+    const looks = this.#previews;
     for (const { key, becomes, then } of found) {
-      if (becomes !== 'earlier' || then === undefined || this.words.has(key)) continue;
+      if (becomes !== 'earlier' || then === undefined || this.descriptions.has(key)) continue;
       const name = { bucket: this.bucket, key };
       const [history, now] = await Promise.all([readHistory(this.#api, name), readKey(this.#api, name)]).catch(
         () => [],
       );
-      if (looks !== this.#looks) return;
+      if (looks !== this.#previews) return;
       const version = history?.versions.find(({ dot }) => dot === then);
-      if (version !== undefined) this.words.set(key, changeWords(version, now?.siblings[0] ?? null));
+      if (version !== undefined) this.descriptions.set(key, describeChange(version, now?.siblings[0] ?? null));
     }
   }
 
@@ -167,13 +167,13 @@ export class GoingBack {
    * Previews the restore without writing.
    * @param at Wall-clock milliseconds, or a validation error. Defaults to the parsed time field.
    */
-  async look(at: number | string = readMoment(this.time, Date.now())): Promise<void> {
-    this.fault = typeof at === 'string' ? at : null;
+  async preview(at: number | string = parsePastTime(this.time, Date.now())): Promise<void> {
+    this.timeError = typeof at === 'string' ? at : null;
     if (typeof at === 'string') return;
     this.at = at;
-    this.#looks += 1;
+    this.#previews += 1;
     [this.found, this.unknown, this.away, this.unchanged] = [[], [], [], 0];
-    this.words.clear();
+    this.descriptions.clear();
     await this.#go('looking', 'review', async () => {
       if (this.keys !== null)
         await this.#inSteps(this.keys, async (only) => this.#find(await this.#part({ dryRun: true, only })));
@@ -192,7 +192,7 @@ export class GoingBack {
   }
 
   async run(): Promise<void> {
-    [this.#restored, this.passed, this.left, this.undone] = [[], [], [], 0];
+    [this.#restored, this.skipped, this.left, this.undone] = [[], [], [], 0];
     await this.#go('running', 'done', () =>
       this.#inSteps(this.found, async (looked) => {
         const wanted = await this.#untouched(looked);
@@ -230,7 +230,7 @@ export class GoingBack {
     const untouched = changed.filter(({ key, was }) => shown.get(key) === was);
     const stay = new Set([...untouched.map(({ key }) => key), ...unknown]);
     this.unknown = [...this.unknown, ...unknown];
-    this.passed = [...this.passed, ...looked.filter(({ key }) => !stay.has(key)).map(({ key }) => key)];
+    this.skipped = [...this.skipped, ...looked.filter(({ key }) => !stay.has(key)).map(({ key }) => key)];
     return untouched;
   }
 
@@ -256,12 +256,12 @@ export class GoingBack {
     return this.#restored.length;
   }
 
-  async #go(during: BackPhase, after: BackPhase, act: () => Promise<void>): Promise<void> {
-    [this.phase, this.done, this.trouble, this.#isStopped] = [during, 0, null, false];
+  async #go(during: RestorePhase, after: RestorePhase, act: () => Promise<void>): Promise<void> {
+    [this.phase, this.done, this.error, this.#isStopped] = [during, 0, null, false];
     try {
       await act();
     } catch (error) {
-      this.trouble = messageOf(error);
+      this.error = messageOf(error);
       // Discard an incomplete preview.
       if (during === 'looking') this.phase = 'choose';
     }

@@ -59,7 +59,7 @@ export class TeamTrash {
     return this.#folders.some(({ busy }) => busy !== null);
   }
 
-  isBringing({ bucket, key }: DeletedRow): boolean {
+  isUndeleting({ bucket, key }: DeletedRow): boolean {
     return this.#of(bucket)?.busy === key;
   }
 

@@ -3,8 +3,8 @@
  * and reports its progress.
  */
 import type { Api, ApiEvent, BucketInfo, KeyName, KeyPage, KeyRow } from '../../../main/contract/index.ts';
-import { type RestoreApi, deleteAgain } from './restoring.ts';
-import { emptyWords, historyNotes, listed } from '../../client/history-messages.ts';
+import { type UndoApi, deleteAgain } from './undo.ts';
+import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import { withoutKey, withRow } from '../../client/key-tree.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -12,7 +12,7 @@ import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 
 export interface TrashPorts {
-  readonly api: RestoreApi & Pick<Api, 'keys' | 'history' | 'getBucket' | 'undelete'>;
+  readonly api: UndoApi & Pick<Api, 'keys' | 'history' | 'getBucket' | 'undelete'>;
 
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
@@ -61,11 +61,11 @@ export class Trash {
   /** Scans again from the start. The old rows stay visible until the first page arrives. */
   async reload(): Promise<void> {
     this.#load += 1;
-    await this.#look(this.#load, { rows: [], seen: 0, next: undefined, partial: [] });
+    await this.#scan(this.#load, { rows: [], seen: 0, next: undefined, partial: [] });
   }
 
   async loadMore(): Promise<void> {
-    if (!this.loading && this.next !== undefined) await this.#look(this.#load, this);
+    if (!this.loading && this.next !== undefined) await this.#scan(this.#load, this);
   }
 
   /** Undeletes a key, or sets `refusal` to explain why that failed. */
@@ -82,7 +82,7 @@ export class Trash {
       const message =
         maybeNewerOn === undefined
           ? t('undeleted', { name: visible(key) })
-          : t('undeletedMaybeOld', { name: visible(key), devices: listed(maybeNewerOn.map(nameOf)) });
+          : t('undeletedMaybeOld', { name: visible(key), devices: formatNames(maybeNewerOn.map(nameOf)) });
       announce('success', message, () => {
         deleteAgain(api, undeleted).catch((error: unknown) =>
           announce('error', t('undoFailed', { reason: messageOf(error) })),
@@ -99,12 +99,12 @@ export class Trash {
   async #whyNotKept(name: KeyName): Promise<string> {
     const history = await readHistory(this.#ports.api, name);
     const kept: BucketInfo | null = await this.#ports.api.getBucket({ bucket: this.bucket }).catch(() => null);
-    const { title, text } = emptyWords(history, kept, true);
-    const notes = historyNotes(history, null, this.#ports.nameOf).map(({ words }) => words);
+    const { title, text } = emptyHistoryText(history, kept, true);
+    const notes = historyNotes(history, null, this.#ports.nameOf).map(({ text }) => text);
     return [`${title}.`, text, ...notes].join(' ');
   }
 
-  async #look(load: number, from: Pick<Trash, 'rows' | 'seen' | 'next' | 'partial'>): Promise<void> {
+  async #scan(load: number, from: Pick<Trash, 'rows' | 'seen' | 'next' | 'partial'>): Promise<void> {
     this.loading = true;
     let before = from;
     const wanted = before.rows.length + WANTED_ROWS;

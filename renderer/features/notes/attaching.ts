@@ -4,11 +4,11 @@
 import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { visible } from '../../../main/shared/visible.ts';
-import { lookOf } from './line-look.ts';
+import { lineSyntaxOf } from './line-syntax.ts';
 import { t } from './messages.ts';
 
-const begin = StateEffect.define<{ readonly at: number; readonly widget: Waiting }>();
-const end = StateEffect.define<Waiting>();
+const begin = StateEffect.define<{ readonly at: number; readonly widget: UploadPlaceholder }>();
+const end = StateEffect.define<UploadPlaceholder>();
 
 /** Attaches picked files at the cursor. */
 export const chosenFiles = StateEffect.define<readonly File[]>();
@@ -30,7 +30,7 @@ const waiting = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-class Waiting extends WidgetType {
+class UploadPlaceholder extends WidgetType {
   readonly #name: string;
 
   constructor(name: string) {
@@ -47,16 +47,16 @@ class Waiting extends WidgetType {
 }
 
 /** A note's text at the time it was closed, and a position in it. */
-export interface Left {
+export interface ClosedNote {
   readonly text: string;
   readonly at: number;
 }
 
 export interface Attach {
   /** Uploads a file and returns its Markdown. On failure it notifies the user and returns `null`. */
-  readonly keep: (file: File) => Promise<string | null>;
+  readonly upload: (file: File) => Promise<string | null>;
   /** Called if the note was closed or became read-only before the upload finished. */
-  readonly putLate: (left: Left, markdown: string) => void;
+  readonly putLate: (left: ClosedNote, markdown: string) => void;
 }
 
 export function attaching(attach: Attach): Extension {
@@ -118,17 +118,17 @@ function linesFor(
   files: number,
 ): { readonly insert: string; readonly first: number } | null {
   const line = state.doc.lineAt(at);
-  const { lead, block } = lookOf(state, line);
+  const { lead, block } = lineSyntaxOf(state, line);
   if (at !== line.to || lead.length > 0 || block !== 'text') return null;
-  const isBelowTable = line.number > 1 && lookOf(state, state.doc.line(line.number - 1)).block === 'table';
+  const isBelowTable = line.number > 1 && lineSyntaxOf(state, state.doc.line(line.number - 1)).block === 'table';
   const before = line.text.trim() === '' && !isBelowTable ? '' : '\n';
   return { insert: before + '\n'.repeat(files), first: before.length };
 }
 
 export async function putFile(view: EditorView, file: File, at: number, attach: Attach): Promise<void> {
-  const widget = new Waiting(file.name);
+  const widget = new UploadPlaceholder(file.name);
   view.dispatch({ effects: begin.of({ at, widget }) });
-  const markdown = await attach.keep(file);
+  const markdown = await attach.upload(file);
   const { state } = view;
   let place: number | undefined;
   state

@@ -9,8 +9,8 @@ import {
   type StateCommand,
 } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { apartAsText, type Apart } from './apart.ts';
-import { lookOf, type LineLook } from './line-look.ts';
+import { separatorsForText, type Separators } from './blank-lines.ts';
+import { lineSyntaxOf, type LineSyntax } from './line-syntax.ts';
 import { newTable } from './table-text.ts';
 
 export type SpanKind = 'strong' | 'emphasis' | 'gone' | 'code';
@@ -34,7 +34,7 @@ export function formatsAt(state: EditorState): Formats {
   const kinds = Object.keys(SPANS) as SpanKind[];
   return {
     spans: new Set(kinds.filter((kind) => spanAround(state, main, kind) !== null)),
-    line: kindOf(lookOf(state, state.doc.lineAt(main.head))),
+    line: kindOf(lineSyntaxOf(state, state.doc.lineAt(main.head))),
   };
 }
 
@@ -97,7 +97,7 @@ function piecesOf(
   { from, to }: { readonly from: number; readonly to: number },
 ): readonly { readonly from: number; readonly to: number }[] {
   return linesIn(state, from, to).flatMap((line) => {
-    const start = Math.max(from, lookOf(state, line).textFrom);
+    const start = Math.max(from, lineSyntaxOf(state, line).textFrom);
     const text = state.sliceDoc(start, Math.max(start, Math.min(to, line.to)));
     const words = text.trim();
     const first = start + text.indexOf(words);
@@ -110,7 +110,7 @@ export function setLines(kind: LineKind): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false;
     const { from, to } = state.selection.main;
-    const lines = linesIn(state, from, to).map((line) => ({ line, look: lookOf(state, line) }));
+    const lines = linesIn(state, from, to).map((line) => ({ line, look: lineSyntaxOf(state, line) }));
     const written = lines.filter(
       ({ line, look }) => lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== '',
     );
@@ -137,33 +137,34 @@ export function setLines(kind: LineKind): StateCommand {
 
 interface LookedAt {
   readonly line: Line;
-  readonly look: LineLook;
+  readonly look: LineSyntax;
 }
 
 /** Adds blank lines where the converted lines would otherwise continue a table or a list. */
-function apartFrom(state: EditorState, lines: readonly LookedAt[], kind: LineKind): Apart {
+function apartFrom(state: EditorState, lines: readonly LookedAt[], kind: LineKind): Separators {
   const [first, last] = [lines[0], lines.at(-1)];
   if (first === undefined || last === undefined) return { before: '', behind: '' };
   if (kind === 'text')
-    return apartAsText(
+    return separatorsForText(
       state,
       first.line,
       last.line,
       state.sliceDoc(first.line.from, markFrom(state, first.line, first.look)),
     );
-  const isBelowTable = first.line.number > 1 && lookOf(state, state.doc.line(first.line.number - 1)).block === 'table';
+  const isBelowTable =
+    first.line.number > 1 && lineSyntaxOf(state, state.doc.line(first.line.number - 1)).block === 'table';
   return { before: isBelowTable ? '\n' : '', behind: '' };
 }
 
 /** The start of the marker to replace. Enclosing quotes and list indentation are kept. */
-function markFrom(state: EditorState, line: Line, { lead, textFrom }: LineLook): number {
+function markFrom(state: EditorState, line: Line, { lead, textFrom }: LineSyntax): number {
   const part = lead.find(({ kind }) => kind === 'bullet' || kind === 'number' || kind === 'heading');
   if (part === undefined) return lead.find(({ kind }) => kind === 'quote')?.from ?? textFrom;
   const blanks = /^\s*/.exec(state.sliceDoc(part.from, part.to))?.[0].length ?? 0;
   return Math.max(line.from, part.from + blanks);
 }
 
-export function kindOf({ lead, block, level }: LineLook): LineKind {
+export function kindOf({ lead, block, level }: LineSyntax): LineKind {
   if (block === 'heading') return level === 1 ? 'h1' : level === 2 ? 'h2' : 'h3';
   const kinds = new Set(lead.map(({ kind }) => kind));
   return kinds.has('tick')
@@ -203,7 +204,7 @@ function linesIn({ doc }: EditorState, from: number, to: number): readonly Line[
 export function toggleTick(at?: number): StateCommand {
   return ({ state, dispatch }) => {
     const line = state.doc.lineAt(at ?? state.selection.main.head);
-    const { lead, isDone } = lookOf(state, line);
+    const { lead, isDone } = lineSyntaxOf(state, line);
     const tick = lead.find(({ kind }) => kind === 'tick');
     if (tick === undefined || state.readOnly) return false;
     const from = tick.from + state.sliceDoc(tick.from, tick.to).indexOf('[') + 1;

@@ -4,7 +4,7 @@
  */
 import { Parser } from 'htmlparser2';
 import { formulaText, lowered, raised } from './pasted-formulas.ts';
-import { PictureShelf, withoutMarks, type PastedPicture } from './pasted-pictures.ts';
+import { PictureCollector, withoutMarks, type PastedPicture } from './pasted-pictures.ts';
 import { newTable } from './table-text.ts';
 
 interface Node {
@@ -128,8 +128,8 @@ export interface Pasted {
  * @returns `null` if the HTML has no formatting, so the plain text should be used.
  */
 export function fromHtml(html: string, rtf = ''): Pasted | null {
-  const shelf = new PictureShelf(rtf);
-  const root = meant(parse(withoutMarks(html), shelf));
+  const shelf = new PictureCollector(rtf);
+  const root = withSemanticTags(parse(withoutMarks(html), shelf));
   if (!hasFormat(root)) return null;
   const { markdown, pictures } = shelf.place(
     blocks(root.children)
@@ -140,7 +140,7 @@ export function fromHtml(html: string, rtf = ''): Pasted | null {
   return markdown === '' && pictures.length === 0 && missing === 0 ? null : { markdown, pictures, linked, missing };
 }
 
-function parse(html: string, shelf: PictureShelf): Node {
+function parse(html: string, shelf: PictureCollector): Node {
   const root: Node = { name: 'body', attributes: {}, children: [] };
   const open: Node[] = [root];
   let dropped = 0;
@@ -178,19 +178,19 @@ function isDrawnBox(name: string, parent: Node | undefined): boolean {
   return name === 'img' && parent?.name === 'li' && TICKED in parent.attributes;
 }
 
-function pictureOf(attributes: Readonly<Record<string, string>>, shelf: PictureShelf): Node['attributes'] {
+function pictureOf(attributes: Readonly<Record<string, string>>, shelf: PictureCollector): Node['attributes'] {
   const words = escaped(attributes['alt'] ?? '').replaceAll(/\s+/g, ' ');
   const shown = shelf.take(attributes, words);
   return { shown, ...(shown !== words && { picture: '' }) };
 }
 
 /** Converts inline styles to semantic elements. Google Docs and Word express most formatting with styles. */
-function meant(node: Node, isOuterKept = false): Node {
+function withSemanticTags(node: Node, isOuterKept = false): Node {
   const { name, attributes } = node;
   const style = attributes['style']?.toLowerCase() ?? '';
   const isKept = keepsLines(style, isOuterKept);
   const children = node.children.flatMap((child) =>
-    typeof child === 'string' ? linesOf(child, isKept) : [meant(child, isKept)],
+    typeof child === 'string' ? linesOf(child, isKept) : [withSemanticTags(child, isKept)],
   );
   const level =
     /^mso(?:heading|title)(\d)?$/.exec(attributes['class']?.toLowerCase() ?? '')?.[1] ??
@@ -283,7 +283,7 @@ function blocks(children: readonly (Node | string)[], apart = '\n\n'): string {
   let line: (Node | string)[] = [];
   const end = (): void => {
     const text = tidy(words(line));
-    if (text !== '') found.push(guarded(text));
+    if (text !== '') found.push(escapeLineStarts(text));
     line = [];
   };
   for (const child of withLists(children)) {
@@ -544,7 +544,7 @@ function escaped(text: string): string {
 }
 
 /** Escapes lines that would otherwise be read as a heading, list, quote, heading underline or table delimiter. */
-function guarded(text: string): string {
+function escapeLineStarts(text: string): string {
   return text
     .replaceAll(/^(?:#{1,6}(?= |$)|[-+](?= |$)|>|=+$|(?=[ |:]*-)[|:-][ |:-]*$)/gm, '\\$&')
     .replaceAll(/^(\d{1,9})([.)])(?= |$)/gm, '$1\\$2');

@@ -1,25 +1,25 @@
 /** Inserts the link for an upload that finished after its note was closed, rebased onto the note's current text. */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { apply, changesOf, cross } from '../../../main/shared/merge/changes.ts';
+import { apply, changesOf, transform } from '../../../main/shared/merge/changes.ts';
 import { changesBetween, splicesBetween } from '../../../main/shared/merge/difference.ts';
 import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
-import type { Left } from './attaching.ts';
-import { toKept, toShown } from '../text/line-ends.ts';
+import type { ClosedNote } from './attaching.ts';
+import { toStored, toShown } from '../text/line-endings.ts';
 import type { Client } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { asText } from '../../client/sibling.ts';
-import { putOrHere } from '../../client/writing.ts';
+import { putWithFallback } from '../../client/writing.ts';
 
 type NoteClient = Pick<Client, 'get' | 'put'>;
 
 /** Insertions are serialized, so that files added together keep their order. */
 let queue: Promise<unknown> = Promise.resolve();
 let before:
-  | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly Left[] }
+  | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly ClosedNote[] }
   | undefined;
 
 /** Returns false if the note is deleted, binary or in conflict. */
-export function putLate(client: NoteClient, note: KeyName, left: Left, markdown: string): Promise<boolean> {
+export function putLate(client: NoteClient, note: KeyName, left: ClosedNote, markdown: string): Promise<boolean> {
   const put = queue.then(() => putNext(client, note, left, markdown));
   queue = put.catch(() => undefined);
   return put;
@@ -28,7 +28,7 @@ export function putLate(client: NoteClient, note: KeyName, left: Left, markdown:
 async function putNext(
   client: NoteClient,
   { bucket, key }: KeyName,
-  { text, at }: Left,
+  { text, at }: ClosedNote,
   markdown: string,
 ): Promise<boolean> {
   const note = JSON.stringify([bucket, key]);
@@ -47,7 +47,7 @@ async function putNext(
 async function putNow(
   client: NoteClient,
   { bucket, key }: KeyName,
-  { text, at }: Left,
+  { text, at }: ClosedNote,
   markdown: string,
 ): Promise<boolean> {
   const { siblings, context } = await readKey(client, { bucket, key });
@@ -58,8 +58,8 @@ async function putNow(
   const mark = value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
   const kept = value.slice(mark.length);
   const now = toShown(kept);
-  const [, put] = cross(changesBetween(text, now), changesOf(text, [{ from: at, to: at, insert: markdown }]));
-  const next = apply(kept, toKept(kept, splicesBetween(now, apply(now, put))));
-  await putOrHere(client, { bucket, key, value: mark + next, encoding, contentType, context });
+  const [, put] = transform(changesBetween(text, now), changesOf(text, [{ from: at, to: at, insert: markdown }]));
+  const next = apply(kept, toStored(kept, splicesBetween(now, apply(now, put))));
+  await putWithFallback(client, { bucket, key, value: mark + next, encoding, contentType, context });
   return true;
 }

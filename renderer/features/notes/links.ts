@@ -4,7 +4,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import { destinationOf, titleOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
-import { questionOf } from '../../../main/shared/question.ts';
+import { toSearchQuery } from '../../../main/shared/search-query.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { t } from './messages.ts';
 
@@ -44,7 +44,7 @@ async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise
 /** Resolves a link that was written while its target moved, if exactly one note has the same title. */
 async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName | undefined> {
   const title = titleOf(key);
-  const page = await client.search({ q: questionOf(title), limit: OFFERED_MAX }).catch(() => null);
+  const page = await client.search({ q: toSearchQuery(title), limit: OFFERED_MAX }).catch(() => null);
   const [only, ...others] = (page?.hits ?? []).filter((hit) => titleOf(hit.key) === title);
   return only === undefined || others.length > 0 ? undefined : { bucket: only.bucket, key: only.key };
 }
@@ -58,7 +58,7 @@ export async function notesFor(
   const words = typed.trim();
   const [hits, names] = await Promise.all([
     /[\p{L}\p{N}]/u.test(words)
-      ? client.search({ q: questionOf(words), limit: OFFERED_MAX }).then(
+      ? client.search({ q: toSearchQuery(words), limit: OFFERED_MAX }).then(
           (page) => page.hits,
           () => [],
         )

@@ -8,7 +8,7 @@ import type { EditorSelection, EditorState, Range } from '@codemirror/state';
 import { Decoration, WidgetType, type DecorationSet, type EditorView } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { visibleText } from '../../../main/shared/visible.ts';
-import { lookOf, type LeadPart, type LineLook } from './line-look.ts';
+import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/markdown.ts';
@@ -63,7 +63,7 @@ class Page {
     const { state } = this.#shown;
     const line = state.doc.line(number);
     if (line.from < this.#frontEnd) return this.#line(line.from, 'note-markup');
-    const look = lookOf(state, line);
+    const look = lineSyntaxOf(state, line);
     const classes = classesOf(look, line.from, line.to);
     this.#line(line.from, classes);
     if (look.block === 'table') return;
@@ -142,7 +142,7 @@ class Page {
     else this.#hide(from, to);
   }
 
-  #drawLead({ kind, from, to }: LeadPart, look: LineLook, isOpen: boolean): void {
+  #drawLead({ kind, from, to }: LeadPart, look: LineSyntax, isOpen: boolean): void {
     const { state } = this.#shown;
     if (isOpen) return void this.drawn.push(MARK.range(from, to));
     const blanks = /^\s*/.exec(state.sliceDoc(from, to))?.[0].length ?? 0;
@@ -182,7 +182,7 @@ export function isWritingIn({ main }: EditorSelection, from: number, to: number)
   return main.from >= from && main.to <= to;
 }
 
-function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineLook, from: number, to: number): string {
+function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineSyntax, from: number, to: number): string {
   const isItem = lead.some(({ kind }) => kind === 'bullet' || kind === 'number');
   const depth = Math.min(lists, DEPTH_MAX);
   return [
@@ -198,7 +198,7 @@ function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineLook
 }
 
 /** True for the opening or closing fence line of a code block. */
-function isFence({ node }: LineLook, from: number, to: number): boolean {
+function isFence({ node }: LineSyntax, from: number, to: number): boolean {
   if (node?.name !== 'FencedCode') return false;
   const closing = node.lastChild;
   return (

@@ -11,9 +11,9 @@ import {
   type TransactionSpec,
 } from '@codemirror/state';
 import { EditorView, keymap, type KeyBinding } from '@codemirror/view';
-import { apartAsText } from './apart.ts';
+import { separatorsForText } from './blank-lines.ts';
 import { insertLink, setLines, toggleSpan, toggleTick } from './commands.ts';
-import { lookOf, type LeadPart } from './line-look.ts';
+import { lineSyntaxOf, type LeadPart } from './line-syntax.ts';
 import { pictureBeside } from './editor-syntax.ts';
 
 const ENTER = insertNewlineContinueMarkupCommand({ nonTightLists: false });
@@ -23,12 +23,12 @@ export const dropMark: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   if (!main.empty || state.readOnly || state.selection.ranges.length > 1) return false;
   const line = state.doc.lineAt(main.head);
-  const { lead, textFrom, lists, block } = lookOf(state, line);
+  const { lead, textFrom, lists, block } = lineSyntaxOf(state, line);
   if (main.head !== textFrom || lead.length === 0 || block === 'code') return false;
   if (lists > 1 && outdent({ state, dispatch })) return true;
   const marks = lead.filter(({ kind }) => kind !== 'quote');
   const from = (marks[0] ?? lead.at(-1))?.from ?? line.from;
-  const { before, behind } = apartAsText(state, line, line, state.sliceDoc(line.from, from));
+  const { before, behind } = separatorsForText(state, line, line, state.sliceDoc(line.from, from));
   const changes = [
     { from: line.from, insert: before },
     { from, to: textFrom },
@@ -49,7 +49,7 @@ export const dropMark: StateCommand = ({ state, dispatch }) => {
 export const endBlock: StateCommand = (target) => {
   const { state } = target;
   const line = state.doc.lineAt(state.selection.main.head);
-  const { lead, lists, textFrom } = lookOf(state, line);
+  const { lead, lists, textFrom } = lineSyntaxOf(state, line);
   const isEmpty = lead.length > 0 && state.sliceDoc(textFrom, line.to).trim() === '';
   return isEmpty && lists <= 1 && dropMark(target);
 };
@@ -71,7 +71,7 @@ const joinNext: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
   if (!main.empty || state.readOnly || main.head !== line.to || line.number === state.doc.lines) return false;
-  const next = lookOf(state, state.doc.line(line.number + 1));
+  const next = lineSyntaxOf(state, state.doc.line(line.number + 1));
   if (next.lead.length === 0 || next.block === 'code') return false;
   dispatch(
     state.update({ changes: { from: line.to, to: next.textFrom }, userEvent: 'delete.forward', scrollIntoView: true }),
@@ -121,7 +121,7 @@ function shift(
 }
 
 function itemOf(state: EditorState, line: Line): LeadPart | undefined {
-  const look = lookOf(state, line);
+  const look = lineSyntaxOf(state, line);
   return look.lead.find(({ kind }) => kind === 'bullet' || kind === 'number');
 }
 
@@ -170,7 +170,7 @@ function linesOfItem(state: EditorState, line: Line, item: LeadPart): readonly L
 const tab: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.from);
-  const { block, textFrom } = lookOf(state, line);
+  const { block, textFrom } = lineSyntaxOf(state, line);
   if (block === 'code' || state.readOnly) return false;
   if (main.empty && main.head > textFrom)
     dispatch(state.update(state.replaceSelection('\t'), { userEvent: 'input.type', scrollIntoView: true }));
@@ -181,7 +181,7 @@ const tab: StateCommand = ({ state, dispatch }) => {
 const left: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
-  const { lead, textFrom } = lookOf(state, line);
+  const { lead, textFrom } = lineSyntaxOf(state, line);
   if (!main.empty || lead.length === 0 || main.head !== textFrom || line.number === 1) return false;
   dispatch(state.update({ selection: { anchor: line.from - 1 }, userEvent: 'select', scrollIntoView: true }));
   return true;
@@ -191,7 +191,7 @@ const left: StateCommand = ({ state, dispatch }) => {
 const home: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
-  const { lead, textFrom } = lookOf(state, line);
+  const { lead, textFrom } = lineSyntaxOf(state, line);
   if (lead.length === 0 || !main.empty) return false;
   dispatch(
     state.update({
@@ -217,7 +217,7 @@ const intoWords = EditorState.transactionFilter.of((transaction) => {
   const { head } = selection.main;
   const line = state.doc.lineAt(head);
   const before = state.selection.main.head;
-  const { lead, textFrom } = lookOf(state, line);
+  const { lead, textFrom } = lineSyntaxOf(state, line);
   const isWithin = before >= line.from && before <= textFrom && !transaction.isUserEvent('select.pointer');
   return lead.length === 0 || head >= textFrom || isWithin
     ? transaction
@@ -269,11 +269,11 @@ const bindings: readonly KeyBinding[] = [
  * Typing `---` directly below text inserts a blank line first, so that it makes a rule and not a heading. Code and HTML
  * blocks are exempt.
  */
-export function lineAcross(state: EditorState, from: number, to: number, text: string): TransactionSpec | null {
+export function typedRule(state: EditorState, from: number, to: number, text: string): TransactionSpec | null {
   const line = state.doc.lineAt(from);
   const isThird = text === '-' && line.text === '--' && from === line.to && to === from && line.number > 1;
   if (!isThird || state.doc.line(line.number - 1).text.trim() === '') return null;
-  const { block } = lookOf(state, line);
+  const { block } = lineSyntaxOf(state, line);
   if (block === 'code' || block === 'markup') return null;
   return {
     changes: { from: line.from, to, insert: '\n---' },
@@ -284,7 +284,7 @@ export function lineAcross(state: EditorState, from: number, to: number, text: s
 }
 
 const dashes = EditorView.inputHandler.of((view, from, to, text) => {
-  const written = lineAcross(view.state, from, to, text);
+  const written = typedRule(view.state, from, to, text);
   if (written !== null) view.dispatch(written);
   return written !== null;
 });

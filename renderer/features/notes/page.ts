@@ -3,13 +3,13 @@ import { syntaxTree } from '@codemirror/language';
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin, type Command, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import { visibleText } from '../../../main/shared/visible.ts';
-import { unseenPlaces } from './unseen-places.ts';
+import { hiddenRanges } from './hidden-ranges.ts';
 import { attaching, type Attach } from './attaching.ts';
 import { formatsAt, toggleTick, type Formats } from './commands.ts';
 import { type FoundLink } from '../../../main/shared/links/link-at.ts';
 import type { DrawParts } from './draw.ts';
 import { isWritingIn, pageDecorations } from './marks.ts';
-import { offers, type OfferParts } from './offers.ts';
+import { completions, type CompletionParts } from './completions.ts';
 import { pageKeys } from './page-keys.ts';
 import { pageTheme } from './page-theme.ts';
 import { pasting } from './pasting.ts';
@@ -18,7 +18,7 @@ import { tables } from './tables.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { linkAt } from './editor-syntax.ts';
 
-export interface PageParts extends OfferParts {
+export interface PageParts extends CompletionParts {
   readonly onFormats: (formats: Formats) => void;
   readonly onFollow: (target: WrittenTarget) => void;
   readonly picture: DrawParts['picture'];
@@ -43,8 +43,8 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
     marks(picture),
     attaching(attach),
     pasting(attach, tell),
-    offers(parts),
-    unseenPlaces.of(targetsIn),
+    completions(parts),
+    hiddenRanges.of(targetsIn),
     EditorView.contentAttributes.of({ spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences' }),
     EditorView.updateListener.of(({ state, selectionSet, docChanged }) => {
       if (selectionSet || docChanged) onFormats(formatsAt(state));

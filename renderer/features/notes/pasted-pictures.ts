@@ -23,7 +23,7 @@ export function withoutMarks(text: string): string {
 }
 
 /** Collects the pictures of a document in order, and returns the text that replaces each. */
-export class PictureShelf {
+export class PictureCollector {
   readonly #ofRtf: readonly PastedPicture[];
   readonly #found: PastedPicture[] = [];
   #files = 0;

@@ -6,8 +6,8 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
 import { fromHtml, type Pasted } from './from-html.ts';
-import { onPaper } from './paper.ts';
-import { lookOf } from './line-look.ts';
+import { renderForPrint } from './print.ts';
+import { lineSyntaxOf } from './line-syntax.ts';
 import { t } from './messages.ts';
 
 /** Longer HTML is pasted as plain text, because converting it takes too long. Embedded pictures do not count. */
@@ -24,7 +24,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const text = state.selection.ranges.map(({ from, to }) => state.sliceDoc(from, to)).join('\n');
       if (text === '' || event.clipboardData === null) return false;
       const page = document.createElement('div');
-      page.append(...onPaper(text, () => null));
+      page.append(...renderForPrint(text, () => null));
       event.clipboardData.setData('text/plain', text);
       event.clipboardData.setData(OWN, text);
       event.clipboardData.setData('text/html', page.innerHTML);
@@ -36,7 +36,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const data = event.clipboardData;
       const html = data?.getData('text/html') ?? '';
       const line = state.doc.lineAt(state.selection.main.from);
-      const isCode = lookOf(state, line).block === 'code';
+      const isCode = lineSyntaxOf(state, line).block === 'code';
       // Code editors add HTML with syntax colours; use their plain text.
       const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
       if (state.readOnly || isCode || html === '' || isText || html.replaceAll(PICTURES, '').length > HTML_CHARS_MAX)
@@ -47,7 +47,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const { from, to } = state.selection.main;
       const last = state.doc.lineAt(to);
       const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
-      const [text, behind] = fitted(pasted.markdown, {
+      const [text, behind] = separateBlocks(pasted.markdown, {
         before: state.sliceDoc(line.from, from),
         behind: state.sliceDoc(to, last.to),
         next,
@@ -62,14 +62,14 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       // The generic name `image` gets a generated title on upload.
       for (const { at, type, bytes } of pasted.pictures)
         void putFile(view, new File([bytes], `image.${type.slice('image/'.length)}`, { type }), start + at, attach);
-      const words = absentWords(pasted);
+      const words = skippedPicturesText(pasted);
       if (words !== '') tell(words);
       return true;
     },
   });
 
 /** The notice about pictures that were not pasted with their text; empty if there are none. */
-export function absentWords({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {
+export function skippedPicturesText({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {
   if (linked + missing === 0) return '';
   return [
     ...(linked > 0 ? [t('picturesLinked', { count: linked })] : []),
@@ -92,7 +92,10 @@ const BLOCK = /^(?:#{1,6} |- |\d+\. |\||> |```|---)/;
  * Separates pasted blocks, such as lists and tables, from adjacent text that would otherwise become part of them.
  * @returns The text to insert, and the separator to put after it.
  */
-export function fitted(markdown: string, { before, behind, next }: Around): readonly [text: string, behind: string] {
+export function separateBlocks(
+  markdown: string,
+  { before, behind, next }: Around,
+): readonly [text: string, behind: string] {
   const text = BLOCK.test(markdown) && before.trim() !== '' ? `\n\n${markdown}` : markdown;
   const last = markdown.slice(markdown.lastIndexOf('\n\n') + 1).trimStart();
   const isBlock = BLOCK.test(last) || markdown.endsWith('\n```');

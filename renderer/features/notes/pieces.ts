@@ -94,7 +94,7 @@ export function piecesOf(text: string): readonly Piece[] {
 }
 
 /** Parses inline content, such as a table cell. */
-export function wordsOf(text: string): readonly (Piece | string)[] {
+export function inlinePiecesOf(text: string): readonly (Piece | string)[] {
   const tree = spans.parse(text);
   const reader = new Reader(text, tree);
   return reader.inside(tree.topNode, 0, text.length);
@@ -190,7 +190,7 @@ class Reader {
       in: table.aligns.map((align, column) => ({
         tag: at === 0 ? 'th' : 'td',
         align,
-        in: wordsOf(cellAt(table, at, column)),
+        in: inlinePiecesOf(cellAt(table, at, column)),
       })),
     });
     return { tag: 'table', in: table.rows.map((_, at) => row(at)) };

@@ -1,12 +1,12 @@
 /** The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
-import { readBlock } from '../../ui/block.ts';
+import { readBlock } from '../../ui/clipboard-cells.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
-import { inkOf } from '../../ui/hue.ts';
-import { wordsOf } from './pieces.ts';
-import { theirsWithin, type DrawnMark } from './their-marks.ts';
+import { colorOf } from '../../ui/hue.ts';
+import { inlinePiecesOf } from './pieces.ts';
+import { remoteTextWithin, type DrawnMark } from './remote-marks.ts';
 import {
   addColumn,
   addRow,
@@ -42,7 +42,7 @@ export class TableDom {
   #isReadOnly = false;
   #theirs: readonly DrawnMark[] = [];
   /** The user typed while `#table` was out of date, so the input still has to be applied. */
-  #isBehind = false;
+  #hasPendingInput = false;
   /** The cell that last had the focus. */
   #at: Place = { row: 0, column: 0 };
   readonly #above: LineBeside;
@@ -83,7 +83,7 @@ export class TableDom {
     const before = this.#table;
     this.#table = table;
     this.#isReadOnly = isReadOnly;
-    if (this.#isBehind) queueMicrotask(() => this.#onInput());
+    if (this.#hasPendingInput) queueMicrotask(() => this.#onInput());
     if (!isSameSize) this.#resize(before);
     this.#showCells();
   }
@@ -145,7 +145,7 @@ export class TableDom {
   }
 
   /** @param marks Teammates' unsaved edits, with offsets into the table's text. */
-  showTheirs(marks: readonly DrawnMark[]): void {
+  showRemoteMarks(marks: readonly DrawnMark[]): void {
     if (marks.length === 0 && this.#theirs.length === 0) return;
     this.#theirs = marks;
     this.#showCells();
@@ -188,15 +188,15 @@ export class TableDom {
     field.readOnly = this.#isReadOnly;
     cell.style.textAlign = this.#table.aligns[column] ?? '';
     // Cells are stored trimmed, so do not overwrite a trailing space that the user has just typed.
-    const isTyped = document.activeElement === field && (this.#isBehind || field.value.trim() === text);
+    const isTyped = document.activeElement === field && (this.#hasPendingInput || field.value.trim() === text);
     if (!isTyped) setValue(field, text);
     const part = this.#theirs.length === 0 ? undefined : this.#table.rows[row]?.parts[column];
-    const theirs = part && theirsWithin(this.#theirs, this.#table.text, part.from, part.to);
+    const theirs = part && remoteTextWithin(this.#theirs, this.#table.text, part.from, part.to);
     if (theirs !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
     const seen = theirs === undefined ? text : toRead(theirs.text.trim());
     if (words.dataset['of'] === seen) return;
     words.dataset['of'] = seen;
-    words.replaceChildren(...draw(wordsOf(seen), this.#parts), '\u200b');
+    words.replaceChildren(...draw(inlinePiecesOf(seen), this.#parts), '\u200b');
   }
 
   #bar(): HTMLElement {
@@ -220,7 +220,7 @@ export class TableDom {
   #edit(splices: readonly Splice[], userEvent: string): boolean {
     const { text } = this.#table;
     const start = this.#view.posAtDOM(this.root);
-    if (splices.length === 0 || !this.#isRead) return false;
+    if (splices.length === 0 || !this.#isCurrent) return false;
     const changes = splices
       .map((splice) => trimmed(text, splice))
       .map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
@@ -229,7 +229,7 @@ export class TableDom {
   }
 
   /** True if `#table` matches the document. */
-  get #isRead(): boolean {
+  get #isCurrent(): boolean {
     const start = this.#view.posAtDOM(this.root);
     return this.#view.state.sliceDoc(start, start + this.#table.text.length) === this.#table.text;
   }
@@ -241,7 +241,7 @@ export class TableDom {
 
   #onInput(): void {
     const field = fieldIn(this.#grid.rows[this.#at.row]?.cells[this.#at.column]);
-    this.#isBehind = !this.#isRead;
+    this.#hasPendingInput = !this.#isCurrent;
     if (field !== null) this.#edit(setCell(this.#table, this.#at.row, this.#at.column, field.value), 'input.type');
   }
 
@@ -330,14 +330,14 @@ export class TableDom {
     const start = this.#view.posAtDOM(this.root);
     const end = start + this.#table.text.length;
     const isAtEnd = by === 1 ? end >= state.doc.length : start === 0;
-    if (isAtEnd) return this.writeOn(by);
+    if (isAtEnd) return this.focusLineBeside(by);
     this.#view.dispatch({ selection: { anchor: by === 1 ? end + 1 : start - 1 }, scrollIntoView: true });
     this.#view.focus();
     return true;
   }
 
   /** Focuses a temporary line above (-1) or below (1) the table. Returns false if the note is read-only. */
-  writeOn(by: 1 | -1): boolean {
+  focusLineBeside(by: 1 | -1): boolean {
     if (this.#isReadOnly) return false;
     (by === 1 ? this.#below : this.#above).focus();
     return true;
@@ -390,7 +390,7 @@ export class TableDom {
 /** Marks the cell that a teammate is editing, or clears the mark. */
 function markCell(cell: HTMLElement, name: string | undefined): void {
   cell.classList.toggle('note-theirs', name !== undefined);
-  cell.style.setProperty('--ink', name === undefined ? null : inkOf(name));
+  cell.style.setProperty('--ink', name === undefined ? null : colorOf(name));
   cell.title = name ?? '';
 }
 

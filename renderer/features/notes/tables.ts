@@ -14,7 +14,7 @@ import { Decoration, EditorView, keymap, WidgetType, type Command, type Decorati
 import type { Tree } from '@lezer/common';
 import type { DrawParts } from './draw.ts';
 import { TableDom } from './table-dom.ts';
-import { drawTheirs } from './their-marks.ts';
+import { setRemoteMarks } from './remote-marks.ts';
 import { readTable, type Table } from './table-text.ts';
 
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
@@ -90,11 +90,11 @@ export function tables(parts: DrawParts): Extension {
     queueMicrotask(() => enter(view, head, isLast));
   });
   const theirs = EditorView.updateListener.of(({ view, transactions }) => {
-    const marks = transactions.flatMap(({ effects }) => effects).findLast((effect) => effect.is(drawTheirs))?.value;
+    const marks = transactions.flatMap(({ effects }) => effects).findLast((effect) => effect.is(setRemoteMarks))?.value;
     if (marks === undefined) return;
     for (const dom of view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')) {
       const start = view.posAtDOM(dom);
-      shown.get(dom)?.showTheirs(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
+      shown.get(dom)?.showRemoteMarks(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
     }
   });
   return [
@@ -197,7 +197,7 @@ function belowLast(at: TableAt): Extension {
         event.target === view.contentDOM && last !== undefined && event.clientY > last.getBoundingClientRect().bottom;
       if (!isBelow || view.state.readOnly || at(view.state, length) === undefined) return false;
       event.preventDefault();
-      return shown.get(last)?.writeOn(1) ?? false;
+      return shown.get(last)?.focusLineBeside(1) ?? false;
     },
   });
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BucketSettingsForm } from './bucket-settings.svelte.ts';
-  import { HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, type BucketSettings } from './bucket-words.ts';
+  import { HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, type BucketSettings } from './bucket-text.ts';
   import SettingRow from './SettingRow.svelte';
   import { t } from './messages.ts';
 

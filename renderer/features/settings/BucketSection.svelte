@@ -6,11 +6,11 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BucketSettingsForm } from './bucket-settings.svelte.ts';
-  import { settingsWords } from './bucket-words.ts';
+  import { explainSettings } from './bucket-text.ts';
   import { notify } from '../../ui/notices.ts';
   import BucketFields from './BucketFields.svelte';
   import FolderFiles from './FolderFiles.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -38,7 +38,7 @@
         .map(({ machine }) => machine),
     ).size,
   );
-  const words = $derived(form.draft === null ? null : settingsWords(form.draft, Math.max(1, machines)));
+  const words = $derived(form.draft === null ? null : explainSettings(form.draft, Math.max(1, machines)));
   const names = $derived([...new Set([...(app.buckets ?? []), bucket])]);
 
   function onsubmit(event: SubmitEvent): void {
@@ -85,7 +85,7 @@
       </div>
       <footer>
         {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
-        {#if app.link !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
+        {#if app.connection !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
         <Button disabled={!form.isChanged || form.saving} data-testid="settings-discard" onclick={() => form.discard()}>
           {t('discardChanges')}
         </Button>
@@ -93,7 +93,7 @@
           type="submit"
           variant="primary"
           busy={form.saving}
-          disabled={!form.canSave || app.link !== 'open'}
+          disabled={!form.canSave || app.connection !== 'open'}
           data-testid="settings-save"
         >
           {t('saveForTeam')}

@@ -61,15 +61,17 @@
         <span class="hint">
           {t('diagnosticsHint')}
         </span>
-        <Button data-testid="desktop-show-log" onclick={() => desktop.ask({ type: 'show-log' })}>{t('showLog')}</Button>
-        <Button data-testid="desktop-diagnostics" onclick={() => desktop.ask({ type: 'save-diagnostics' })}>
+        <Button data-testid="desktop-show-log" onclick={() => desktop.send({ type: 'show-log' })}>
+          {t('showLog')}
+        </Button>
+        <Button data-testid="desktop-diagnostics" onclick={() => desktop.send({ type: 'save-diagnostics' })}>
           {t('saveDiagnostics')}
         </Button>
       </li>
     </ul>
     <p role="status" data-testid="desktop-said">{desktop.state.said}</p>
   </section>
-{:else if !desktop.isThere}
+{:else if !desktop.isAvailable}
   <section aria-labelledby="settings-desktop" data-testid="settings-no-desktop">
     <h2 id="settings-desktop">{t('desktop')}</h2>
     <p class="none">

@@ -2,7 +2,7 @@
   /** This device's paths, addresses and identity. */
   import { Copy } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { httpWords, keyWords } from './access-words.ts';
+  import { httpText, keyText } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
@@ -15,8 +15,8 @@
       { label: t('machine'), value: self?.machine ?? '', hint: t('machineHint'), copies: false },
       { label: t('team'), value: status.team?.name ?? '', hint: '', copies: false },
       { label: t('dataFolder'), value: status.dataDir, hint: t('dataFolderHint'), copies: true },
-      { label: t('key'), ...keyWords(status.access), copies: true },
-      { label: t('httpAccess'), ...httpWords(status.access), copies: status.access.http !== null },
+      { label: t('key'), ...keyText(status.access), copies: true },
+      { label: t('httpAccess'), ...httpText(status.access), copies: status.access.http !== null },
       { label: t('deviceId'), value: status.memberId, hint: '', copies: true },
       { label: t('sixWords'), value: self?.words.join(' ') ?? '', hint: t('sixWordsHint'), copies: false },
       {

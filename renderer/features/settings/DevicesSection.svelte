@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The team's devices with their partitions, round-trip times and clock offsets. */
   import { ClockAlert } from '@lucide/svelte';
-  import { clockWarning, clockWords, roundTripWords } from '../../client/doctor-messages.ts';
+  import { clockWarning, formatClockOffset, formatRoundTrip } from '../../client/doctor-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 
@@ -32,11 +32,11 @@
             </th>
             <td>{device.machine}{device.zone === null ? '' : `, ${device.zone}`}</td>
             <td>{device.partitionsOwned.toLocaleString()}</td>
-            <td data-testid="round-trip">{device.self ? '–' : roundTripWords(device.roundTripMs)}</td>
+            <td data-testid="round-trip">{device.self ? '–' : formatRoundTrip(device.roundTripMs)}</td>
             <td class={{ off: isOff }} data-testid="clock">
               {#if isOff}<ClockAlert size={14} aria-hidden="true" />{/if}{device.self
                 ? '–'
-                : clockWords(device.clockOffsetMs)}
+                : formatClockOffset(device.clockOffsetMs)}
             </td>
             <td data-testid="release">{device.release ?? '–'}</td>
             <td class="address">{device.address ?? t(device.self ? 'ownAddress' : 'unknownAddress')}</td>

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { FolderFiles } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { t } from './messages.ts';
@@ -48,7 +48,7 @@
 </script>
 
 <form {onsubmit} data-testid="folder-files">
-  <p>{files === null ? t('files') : t('filesSize', { size: sizeWords(files.bytes) })}</p>
+  <p>{files === null ? t('files') : t('filesSize', { size: formatSize(files.bytes) })}</p>
   <label for={id}>{t('filesLimit')}</label>
   <input
     {id}

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Field from '../../ui/Field.svelte';
-  import { protectionChoices } from './access-words.ts';
+  import { protectionChoices } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { KeyProtection } from './key-protection.svelte.ts';
   import { t } from './messages.ts';
@@ -17,9 +17,9 @@
   const button = $derived.by(() => {
     if (protection.choice === 'nothing') return t('removeProtection');
     if (protection.choice === 'keychain') return t('useKeychain');
-    return protection.now === 'passphrase' ? t('changePassphrase') : t('encryptKey');
+    return protection.current === 'passphrase' ? t('changePassphrase') : t('encryptKey');
   });
-  const hasButton = $derived(protection.choice === 'passphrase' || protection.choice !== protection.now);
+  const hasButton = $derived(protection.choice === 'passphrase' || protection.choice !== protection.current);
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
@@ -31,13 +31,13 @@
   <section aria-labelledby="settings-key" data-testid="settings-key">
     <h2 id="settings-key">{t('keyProtection')}</h2>
     <div class="card">
-      <p data-testid="key-state">{t('keyState', { protection: protection.now })}</p>
+      <p data-testid="key-state">{t('keyState', { protection: protection.current })}</p>
       <form {onsubmit} aria-busy={protection.isChanging}>
         <fieldset disabled={protection.isChanging}>
           <legend class="visually-hidden">{t('protectKeyWith')}</legend>
-          {#each choices as { value, words, detail, canChoose } (value)}
+          {#each choices as { value, label: words, detail, canChoose } (value)}
             {@const Icon = ICONS[value]}
-            {@const cannot = !canChoose && protection.now !== value}
+            {@const cannot = !canChoose && protection.current !== value}
             <ChoiceCard
               name="key-protection"
               {value}
@@ -56,7 +56,7 @@
           <div class="fields">
             <Field
               type="password"
-              label={protection.now === 'passphrase' ? t('newPassphrase') : t('passphrase')}
+              label={protection.current === 'passphrase' ? t('newPassphrase') : t('passphrase')}
               bind:value={protection.passphrase}
               error={protection.error}
               disabled={protection.isChanging}
@@ -79,7 +79,7 @@
             <Button
               type="submit"
               busy={protection.isChanging}
-              disabled={!protection.canChange || app.link !== 'open'}
+              disabled={!protection.canChange || app.connection !== 'open'}
               data-testid="key-protect"
             >
               {button}
@@ -98,7 +98,7 @@
       {/if}
       <p>{t('protectionLimits')}</p>
     </div>
-    <p role="status" data-testid="key-said">{protection.said}</p>
+    <p role="status" data-testid="key-said">{protection.confirmation}</p>
   </section>
 {/if}
 

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
-  import { writerAt, writerWords } from '../../client/writer.ts';
+  import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { OwnNames } from './own-names.svelte.ts';
@@ -18,11 +18,11 @@
       void app.refreshTeam();
     },
   });
-  const shown = $derived(app.self === null ? '' : writerWords(writerAt(app.self)));
+  const shown = $derived(app.self === null ? '' : writerText(writerAt(app.self)));
 
   // Loads the names whenever the connection opens.
   $effect(() => {
-    const isOpen = app.link === 'open';
+    const isOpen = app.connection === 'open';
     untrack(() => isOpen && void names.read());
   });
 

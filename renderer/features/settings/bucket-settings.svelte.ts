@@ -1,6 +1,6 @@
 /** The form for a bucket's settings: the team's saved values and the user's draft. */
 import type { Api } from '../../../main/contract/index.ts';
-import { problemsOf, type BucketSettings } from './bucket-words.ts';
+import { validateSettings, type BucketSettings } from './bucket-text.ts';
 import { messageOf } from '../../client/client.ts';
 
 export interface SettingsPorts {
@@ -33,7 +33,7 @@ export class BucketSettingsForm {
 
   readonly changes = $derived(changesOf(this.known, this.draft));
   readonly isChanged = $derived(Object.keys(this.changes).length > 0);
-  readonly problems = $derived(this.draft === null ? {} : problemsOf(this.draft));
+  readonly problems = $derived(this.draft === null ? {} : validateSettings(this.draft));
   readonly canSave = $derived(this.isChanged && !this.saving && Object.keys(this.problems).length === 0);
 
   constructor(ports: SettingsPorts) {

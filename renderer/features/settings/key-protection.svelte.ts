@@ -1,6 +1,6 @@
 /** The form that sets the protection of this device's key: none, the keychain, or a passphrase entered twice. */
 import type { KeyChoice } from '../../../main/contract/index.ts';
-import type { Protection } from './access-words.ts';
+import type { Protection } from './access-text.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
@@ -18,17 +18,17 @@ export class KeyProtection {
   isChanging = $state(false);
   error = $state<string | null>(null);
   /** The confirmation of the last change. */
-  said = $state('');
+  confirmation = $state('');
 
-  readonly now: Protection = $derived.by(() => this.#ports.status?.access.key.protectedBy ?? 'nothing');
-  readonly choice: Protection = $derived.by(() => this.#chosen ?? this.now);
+  readonly current: Protection = $derived.by(() => this.#ports.status?.access.key.protectedBy ?? 'nothing');
+  readonly choice: Protection = $derived.by(() => this.#chosen ?? this.current);
   readonly differs = $derived(this.again !== '' && this.again !== this.passphrase);
   readonly canChange = $derived.by(
     () =>
       !this.isChanging &&
       (this.choice === 'passphrase'
         ? this.passphrase !== '' && this.again === this.passphrase
-        : this.choice !== this.now),
+        : this.choice !== this.current),
   );
 
   constructor(ports: KeyProtectionPorts) {
@@ -38,7 +38,7 @@ export class KeyProtection {
   choose(protection: Protection): void {
     this.#chosen = protection;
     this.error = null;
-    this.said = '';
+    this.confirmation = '';
   }
 
   /** Applies the choice. The passphrase fields are cleared on success and kept on failure. */
@@ -47,14 +47,14 @@ export class KeyProtection {
     if (!this.canChange) return;
     this.isChanging = true;
     this.error = null;
-    this.said = '';
+    this.confirmation = '';
     try {
       await this.#ports.client.protectKey(this.#call(choice));
       this.passphrase = '';
       this.again = '';
       await this.#ports.refreshTeam();
       this.#chosen = null;
-      this.said = t('protectionChanged', { protection: choice });
+      this.confirmation = t('protectionChanged', { protection: choice });
     } catch (error) {
       this.error = messageOf(error);
     } finally {

@@ -6,12 +6,12 @@
   import Field from '../../ui/Field.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
-  import type { CellEditing, Told } from './saving/cell-editing.svelte.ts';
+  import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { CellStep, StepPhase } from './saving/cell-step.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { kindIn } from './columns.ts';
-  import { changesOf, sharedValue, type CellAim } from './many-cells.ts';
-  import { cellWords, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { columnKind } from './columns.ts';
+  import { planChanges, sharedValue, type CellTarget } from './bulk-edit.ts';
+  import { formatField, NAME_COLUMN, type TableRow } from './rows.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,11 +23,11 @@
     /** The initially selected field. */
     column: string;
     /** The pasted cells, each with its own value, or `null` if this is not a paste. */
-    pasted: readonly CellAim[] | null;
+    pasted: readonly CellTarget[] | null;
     /** The number of pasted cells that fall outside the table or on the name column. */
     beyond: number;
     /** Called when every cell was saved. */
-    onDone: (told: Told) => void;
+    onDone: (told: StepNotice) => void;
     onClose: () => void;
   }
   let { table, editing, rows, column, pasted, beyond, onDone, onClose }: Props = $props();
@@ -42,10 +42,10 @@
   /** Starts with the value that all records share, if any. */
   let typed = $derived(sharedValue(rows, name));
   const aims = $derived.by(() => {
-    const kind = kindIn(table.rows, name);
+    const kind = columnKind(table.rows, name);
     return pasted ?? rows.map((row) => ({ row, column: name, kind, typed }));
   });
-  const plan = $derived(changesOf(aims));
+  const plan = $derived(planChanges(aims));
   const phase = $derived<StepPhase>(step?.phase ?? 'review');
   const TITLES = { running: 'changing', done: 'changed', undoing: 'undoing', undone: 'undone' } as const;
   const title = $derived.by(() => {
@@ -108,7 +108,7 @@
         {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
           <li>
             <span class="name">{visible(seen.key)}</span><span class="value">
-              <del>{visibleText(cellWords(seen.fields.get(changed)) || t('empty'))}</del> → {visibleText(
+              <del>{visibleText(formatField(seen.fields.get(changed)) || t('empty'))}</del> → {visibleText(
                 previewText(written),
               )}
             </span>
@@ -128,11 +128,11 @@
     <p role="status" data-testid="many-done">
       {t(phase === 'done' ? 'cellsChanged' : 'cellsUndone', { count: step.saved })}
     </p>
-    {#if step.left.length > 0}<p data-testid="many-left">
-        {skippedText(step.left)}
+    {#if step.skipped.length > 0}<p data-testid="many-left">
+        {skippedText(step.skipped)}
       </p>{/if}
     {#if step.failed > 0}<p class="fault" role="alert">
-        {t('cellsFailed', { count: step.failed, reason: step.trouble ?? '' })}
+        {t('cellsFailed', { count: step.failed, reason: step.error ?? '' })}
       </p>{/if}
   {/if}
   {#snippet footer()}
@@ -152,7 +152,7 @@
     {:else}
       {#if phase === 'done' && step.saved > 0}<Button
           data-testid="many-undo"
-          onclick={() => void (step !== null && editing.takeBack(step))}
+          onclick={() => void (step !== null && editing.undoStep(step))}
         >
           {t('undo')}
         </Button>{/if}

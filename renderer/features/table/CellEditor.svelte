@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
-  import { pasteOwnCells } from '../../ui/block.ts';
+  import { pasteOwnCells } from '../../ui/clipboard-cells.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -46,16 +46,16 @@
   bind:value={() => editing.typed ?? '', (typed) => (editing.typed = typed)}
   {onkeydown}
   onblur={() => editing.commit() && onLeave()}
-  oninput={() => (editing.fault = null)}
+  oninput={() => (editing.validationError = null)}
   onpaste={pasteOwnCells}
   aria-label={label}
-  aria-invalid={editing.fault !== null}
-  aria-describedby={editing.fault === null ? undefined : `${id}-fault`}
+  aria-invalid={editing.validationError !== null}
+  aria-describedby={editing.validationError === null ? undefined : `${id}-fault`}
   autocomplete="off"
   data-testid="cell-editor"
   {@attach focus}
 />
-{#if editing.fault === null && editing.chosenCells > 1}
+{#if editing.validationError === null && editing.selectedCells > 1}
   <!-- The button must not take the focus, because a blur would save the input to this cell only. -->
   <button
     type="button"
@@ -65,12 +65,14 @@
     onmousedown={(event) => (event.preventDefault(), event.stopPropagation())}
     onclick={onFill}
   >
-    <Message parts={t.rich('fillAll', { count: editing.chosenCells })}>
+    <Message parts={t.rich('fillAll', { count: editing.selectedCells })}>
       {#snippet keys()}<Kbd keys={['Mod', 'Enter']} />{/snippet}
     </Message>
   </button>
 {/if}
-{#if editing.fault !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">{editing.fault}</p>{/if}
+{#if editing.validationError !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">
+    {editing.validationError}
+  </p>{/if}
 
 <style>
   input {

@@ -6,8 +6,8 @@
   import { today } from '../forms/today.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { endWords, typedEnd, valueChoices, type ColumnFilter } from './column-filter.ts';
-  import { kindIn, type Column } from './columns.ts';
+  import { formatBound, parseBound, valueChoices, type ColumnFilter } from './column-filter.ts';
+  import { columnKind, type Column } from './columns.ts';
   import { hasWords } from './rows.ts';
   import { kindNamed } from '../../../main/shared/fields/kinds.ts';
   import { t } from './messages.ts';
@@ -25,13 +25,16 @@
   const SEARCHED_MIN = 8;
 
   const filter = $derived(table.columnFilters.get(column.name));
-  const isDayRange = $derived(kindNamed(kindIn(table.rows, column.name)).filter === 'days');
+  const isDayRange = $derived(kindNamed(columnKind(table.rows, column.name)).filter === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
   /** The bounds as typed. */
   let numbers = $state.raw({ from: '', to: '' });
   const initialFilter = untrack(() => filter);
   if (initialFilter?.kind === 'numbers')
-    numbers = untrack(() => ({ from: endWords(initialFilter.from, column), to: endWords(initialFilter.to, column) }));
+    numbers = untrack(() => ({
+      from: formatBound(initialFilter.from, column),
+      to: formatBound(initialFilter.to, column),
+    }));
   /** Which bounds were invalid when the user left the input. */
   let isInvalid = $state.raw({ from: false, to: false });
 
@@ -51,12 +54,15 @@
   function setNumbers(typed: { readonly from: string; readonly to: string }): void {
     numbers = typed;
     isInvalid = { from: false, to: false };
-    const [from, to] = [typedEnd(typed.from, column) ?? null, typedEnd(typed.to, column) ?? null];
+    const [from, to] = [parseBound(typed.from, column) ?? null, parseBound(typed.to, column) ?? null];
     set(from === null && to === null ? null : { kind: 'numbers', from, to });
   }
 
   function checkNumbers(): void {
-    isInvalid = { from: typedEnd(numbers.from, column) === undefined, to: typedEnd(numbers.to, column) === undefined };
+    isInvalid = {
+      from: parseBound(numbers.from, column) === undefined,
+      to: parseBound(numbers.to, column) === undefined,
+    };
   }
 
   function showAll(): void {

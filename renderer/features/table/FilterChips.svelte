@@ -3,7 +3,7 @@
   import { X } from '@lucide/svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { filterWords } from './column-filter.ts';
+  import { filterLabel } from './column-filter.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -14,7 +14,7 @@
 
 <ul aria-label={t('filters')} data-testid="filter-chips">
   {#each table.columnFilters as [name, filter] (name)}
-    {@const words = `${visible(name)}: ${visible(filterWords(filter))}`}
+    {@const words = `${visible(name)}: ${visible(filterLabel(filter))}`}
     <li>
       <button
         type="button"

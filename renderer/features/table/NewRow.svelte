@@ -3,7 +3,7 @@
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { NewRowState } from './saving/new-row.svelte.ts';
-  import { blockIn } from '../../ui/block.ts';
+  import { blockIn } from '../../ui/clipboard-cells.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -41,7 +41,7 @@
     if (event.isComposing) return;
     const isNamed = row.name.trim() !== '';
     if (event.key === 'Enter' || (event.key === 'Tab' && !event.shiftKey && isNamed)) {
-      if (isNamed) void row.begin();
+      if (isNamed) void row.create();
     } else if (event.key === 'Escape' || event.key === 'ArrowUp') {
       if (event.key === 'Escape') row.cancel();
       onLeave();
@@ -65,19 +65,19 @@
       bind:value={row.name}
       {onfocus}
       {onkeydown}
-      oninput={() => (row.fault = null)}
+      oninput={() => (row.error = null)}
       placeholder={t('newRecord')}
       aria-label={t('newRecordName', { column: visible(title) })}
-      aria-invalid={row.fault !== null}
+      aria-invalid={row.error !== null}
       autocomplete="off"
       data-testid="new-record-name"
     />
-    {#if row.fault !== null}<p class="fault" role="alert">{row.fault}</p>{/if}
-    {#if row.asked !== null}
+    {#if row.error !== null}<p class="fault" role="alert">{row.error}</p>{/if}
+    {#if row.toConfirm !== null}
       <div class="asked">
-        <p role="status" data-testid="new-row-beyond">{t('cellsAfterLastColumn', { count: row.asked.beyond })}</p>
+        <p role="status" data-testid="new-row-beyond">{t('cellsAfterLastColumn', { count: row.toConfirm.beyond })}</p>
         <Button data-testid="new-row-accept" onclick={() => void row.accept()}>
-          {t(row.asked.beyond === 1 ? 'addWithoutCell' : 'addWithoutCells', { count: row.asked.block.length })}
+          {t(row.toConfirm.beyond === 1 ? 'addWithoutCell' : 'addWithoutCells', { count: row.toConfirm.block.length })}
         </Button>
         <Button variant="ghost" onclick={() => row.cancel()}>{t('cancel')}</Button>
       </div>

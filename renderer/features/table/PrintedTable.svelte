@@ -4,7 +4,7 @@
   import type { RecordTable } from './record-table.svelte.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { printSheet } from '../editor/print-sheet.ts';
-  import { cellWords, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { formatField, NAME_COLUMN, type TableRow } from './rows.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -67,7 +67,7 @@
     );
     const body = element.createTBody();
     const cellsOf = ({ key, fields }: TableRow): readonly string[] =>
-      columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(cellWords(fields.get(name)))));
+      columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(formatField(fields.get(name)))));
     for (const row of shown) addLine(body, 'td', cellsOf(row));
     return printSheet(
       shown.length < rows.length

@@ -6,12 +6,12 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import type { ChosenRecords } from './chosen-records.svelte.ts';
+  import type { SelectionCommands } from './selection-commands.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import { cellsBeyond } from './saving/new-record.ts';
   import type { TableSession } from './saving/table-session.svelte.ts';
   import type { TableTyping } from './saving/table-typing.svelte.ts';
-  import { asRecords, valuesFrom } from './pasted-values.ts';
+  import { asRecords, pasteConverter } from './pasted-values.ts';
   import type { TableRow } from './rows.ts';
   import KeyMenu, { type MenuItem } from '../folders/KeyMenu.svelte';
   import NewRow from './NewRow.svelte';
@@ -22,7 +22,7 @@
 
   interface Props {
     session: TableSession;
-    records: ChosenRecords;
+    records: SelectionCommands;
     typing: TableTyping;
     folder: FolderView;
     openKey: string | undefined;
@@ -31,7 +31,7 @@
   let { session, records, typing, folder, openKey, scroller = $bindable() }: Props = $props();
 
   const uid = $props.id();
-  const { table, mark, editing } = untrack(() => session);
+  const { table, selection: mark, editing } = untrack(() => session);
   const { bucket } = table;
   /** The header stays visible without matches, because it holds the filter popover. */
   const hasNoMatches = $derived(table.shown.length === 0);
@@ -78,7 +78,7 @@
     const cell = target.closest<HTMLElement>('[data-row]');
     if (cell === null || target.closest('input') !== null || !editing.commit()) return false;
     const [index, column] = [Number(cell.dataset['row']), Number(cell.dataset['column'])];
-    const { top, bottom, left, right } = mark.chosen;
+    const { top, bottom, left, right } = mark.area;
     if (index < top || index > bottom || column < left || column > right) mark.set(index, column);
     return true;
   }
@@ -106,15 +106,15 @@
   /** Handles a key for the active cell. Returns whether the key was handled. */
   function handleCellKey(event: KeyboardEvent): boolean {
     const hasModifier = event.ctrlKey || event.metaKey;
-    if (hasModifier && records.turn(event)) return true;
+    if (hasModifier && records.handleUndoKey(event)) return true;
     if (mark.row === undefined) return false;
-    if (hasModifier && event.key.toLowerCase() === 'd') void records.tell(editing.fillDown());
+    if (hasModifier && event.key.toLowerCase() === 'd') void records.report(editing.fillDown());
     else if (hasModifier) return false;
     else if (event.key === 'Enter' || event.key === 'F2') records.edit();
-    else if (event.key === 'Delete' || event.key === 'Backspace') records.empty();
+    else if (event.key === 'Delete' || event.key === 'Backspace') records.clear();
     else if (mark.column === 0) return false;
     else if (event.key === ' ' && isToggle(mark.row.fields.get(table.columns[mark.column]?.name ?? '')))
-      void records.tell(editing.toggle());
+      void records.report(editing.toggle());
     else if (event.key.length === 1) records.edit(event.key);
     else return false;
     return true;
@@ -166,7 +166,7 @@
     const cell = isDragging && event.buttons === 1 ? cellAt(event) : null;
     if (cell === null) return;
     const [index, column] = [Number(cell.dataset['row']), Number(cell.dataset['column'])];
-    if (index !== mark.reach.index || column !== mark.reach.column) mark.set(index, column, true);
+    if (index !== mark.head.index || column !== mark.head.column) mark.set(index, column, true);
   }
 
   function ondblclick(event: MouseEvent): void {
@@ -175,7 +175,7 @@
 
   /** Scrolls the moving end of the selection into view, clear of the sticky header and name column. */
   $effect(() => {
-    const { index, column } = mark.reach;
+    const { index, column } = mark.head;
     if (scroller === undefined || index < 0) return;
     const top = index * ROW_PX;
     const roomPx = scroller.clientHeight - 2 * ROW_PX;
@@ -232,8 +232,8 @@
               {index}
               columns={table.columns}
               active={index === mark.index ? mark.column : -1}
-              chosen={mark.isRange && index >= mark.chosen.top && index <= mark.chosen.bottom
-                ? [mark.chosen.left, mark.chosen.right]
+              chosen={mark.isRange && index >= mark.area.top && index <= mark.area.bottom
+                ? [mark.area.left, mark.area.right]
                 : null}
               isOpen={row.key === openKey}
               marks={typing.marksIn(row)}
@@ -247,7 +247,7 @@
         {#if !hasNoMatches}<NewRow
             title={table.nameTitle}
             onAdd={add}
-            meant={(block, data) => asRecords(block, valuesFrom(data, block), table)}
+            meant={(block, data) => asRecords(block, pasteConverter(data, block), table)}
             beyond={(block) => cellsBeyond(table, block)}
             onLeave={() => scroller?.focus()}
             bind:field={newName}

@@ -4,11 +4,11 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import PeopleHere from '../../ui/PeopleHere.svelte';
-  import { inkOf } from '../../ui/hue.ts';
+  import { colorOf } from '../../ui/hue.ts';
   import type { FormMarks } from '../text/form-marks.ts';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { Column } from './columns.ts';
-  import { cellWords, type TableRow } from './rows.ts';
+  import { formatField, type TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';
   import { t } from './messages.ts';
 
@@ -79,7 +79,7 @@
       </div>
     {:else}
       {@const mark = marks.fields.get(column.name)}
-      {@const field = mark?.isGone ? undefined : (mark?.field ?? row.fields.get(column.name))}
+      {@const field = mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name))}
       {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
       <div
         id={idOf(index, at)}
@@ -94,7 +94,7 @@
             others: people.length > 0,
           },
         ]}
-        style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+        style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
         role="gridcell"
         aria-selected={isChosen(at) || undefined}
         data-row={index}
@@ -109,8 +109,8 @@
             {onFill}
           />
         {:else if people.length > 0}
-          <span class="words">{visibleText(cellWords(field))}</span><PeopleHere names={people} />
-        {:else}{visibleText(cellWords(field))}{/if}
+          <span class="words">{visibleText(formatField(field))}</span><PeopleHere names={people} />
+        {:else}{visibleText(formatField(field))}{/if}
       </div>
     {/if}
   {/each}

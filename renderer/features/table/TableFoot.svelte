@@ -24,7 +24,7 @@
   /** How long the footer offers to undo an import. After that, the Changes screen does. */
   const IMPORT_MS = 3_600_000;
   const imported = $derived(
-    app.wentBack.open.find(
+    app.restores.undoable.find(
       ({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS,
     ),
   );
@@ -62,8 +62,8 @@
   {/if}
   {#if table.loading && table.rows.length > 0}<p><Spinner />{t('loadingMore')}</p>{/if}
   {#if table.others > 0}<p data-testid="table-others">{t('notRecords', { count: table.others })}</p>{/if}
-  {#if table.columnsLeft > 0}<p>{t('hiddenFields', { count: table.columnsLeft })}</p>{/if}
-  {#if table.isCut}<p class="warn">
+  {#if table.hiddenColumns > 0}<p>{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
+  {#if table.isTruncated}<p class="warn">
       <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: ROWS_MAX })}
     </p>{/if}
   {#if table.partial.length > 0}<p class="warn">

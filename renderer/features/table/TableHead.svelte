@@ -25,13 +25,13 @@
 
   function sort(name: string): void {
     table.sortBy(name);
-    folder.keepOrder(table.order);
+    folder.saveSortOrder(table.order);
   }
 
   function move(name: string, to: number): void {
     if (name === NAME_COLUMN) return;
     table.moveColumn(name, to);
-    folder.keepPlaces(table.columns);
+    folder.saveColumnOrder(table.columns);
   }
 
   function onDragOver(event: DragEvent, name: string): void {
@@ -59,12 +59,12 @@
 
   function endResize(): void {
     if (resizing !== undefined && resizing.widthPx !== resizing.column.widthPx)
-      folder.keepWidth(resizing.column.name, resizing.widthPx);
+      folder.saveWidth(resizing.column.name, resizing.widthPx);
     resizing = undefined;
   }
 
   function fit({ name }: Column): void {
-    folder.keepWidth(name, table.setWidth(name));
+    folder.saveWidth(name, table.setWidth(name));
   }
 
   function onkeydown(
@@ -82,7 +82,7 @@
       void tick().then(() => button.focus());
       return;
     }
-    folder.keepWidth(name, table.setWidth(name, widthPx + step * STEP_PX));
+    folder.saveWidth(name, table.setWidth(name, widthPx + step * STEP_PX));
   }
 </script>
 

@@ -7,7 +7,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { ChosenRecords } from './chosen-records.svelte.ts';
+  import { SelectionCommands } from './selection-commands.svelte.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import { notify } from '../../ui/notices.ts';
@@ -16,7 +16,7 @@
   import { TableTyping } from './saving/table-typing.svelte.ts';
   import { NAME_COLUMN } from './rows.ts';
   import RemoveFolder from '../folders/RemoveFolder.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import FilterChips from './FilterChips.svelte';
   import BulkEditDialog from './BulkEditDialog.svelte';
   import PrintedTable from './PrintedTable.svelte';
@@ -39,29 +39,32 @@
   const uploads = getUploads();
   const session = untrack(() =>
     TableSession.open(app, bucket, {
-      look: folder.look,
-      tell: (words, saveAgain) => notify('error', words, { label: t('saveAgain'), onClick: saveAgain }),
-      tellLater: ({ tone, text }, takeBack) =>
+      look: folder.settings,
+      onUnsaved: (words, saveAgain) => notify('error', words, { label: t('saveAgain'), onClick: saveAgain }),
+      onLateResult: ({ tone, text }, takeBack) =>
         notify(tone, text, takeBack === null ? undefined : { label: t('undo'), onClick: takeBack }),
       page: window,
     }),
   );
   onDestroy(() => session.leave(app));
-  const { table, mark, saving, editing } = session;
+  const { table, selection: mark, saving, editing } = session;
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
   /** Edits of fewer cells finish too quickly to need a progress bar. */
   const PROGRESS_CELLS_MIN = 200;
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
-  const records = untrack(() => new ChosenRecords(app, session, deletion, () => scroller?.focus()));
+  const records = untrack(() => new SelectionCommands(app, session, deletion, () => scroller?.focus()));
 
   function onWindowKey(event: KeyboardEvent): void {
     const hasModifier =
-      (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
+      (event.ctrlKey || event.metaKey) &&
+      !event.defaultPrevented &&
+      !app.layers.wasCovered(event) &&
+      openKey === undefined;
     const isFind = hasModifier && event.key.toLowerCase() === 'f';
     // Undo and redo also work outside the grid, because a closed dialog may leave the focus elsewhere.
-    const isUndoOrRedo = hasModifier && !(event.target instanceof HTMLInputElement) && records.turn(event);
+    const isUndoOrRedo = hasModifier && !(event.target instanceof HTMLInputElement) && records.handleUndoKey(event);
     if (!isUndoOrRedo && !isFind && !isForScreen(app, event)) return;
     if (isFind || event.key === '/') filterField?.focus();
     else if (event.key === 'n') app.overlays.showNewKey(bucket, 'record');
@@ -71,22 +74,22 @@
 
   /** Publishes the cell editor's input to teammates. */
   $effect(() => {
-    const cell = editing.inCell;
-    if (cell !== null) typing.tell(cell);
+    const cell = editing.editedCell;
+    if (cell !== null) typing.update(cell);
     else untrack(() => typing.leave((left) => table.rows.find(({ key }) => key === left)?.text));
   });
 
   /** Activates the first cell after a spreadsheet import. */
   $effect(() => {
-    const { arrivedIn, sheet } = app.overlays;
+    const { importedInto: arrivedIn, sheet } = app.overlays;
     if (arrivedIn !== bucket || sheet !== null || scroller === undefined || table.shown.length === 0) return;
-    app.overlays.arrivedIn = null;
+    app.overlays.importedInto = null;
     untrack(() => mark.set(0, 0));
     // The dialog traps the focus until it is removed.
     void tick().then(() => scroller?.focus());
   });
 
-  $effect(() => uploads.look({ bucket, folder: '' }));
+  $effect(() => uploads.setDropTarget({ bucket, folder: '' }));
 </script>
 
 <svelte:window onkeydown={onWindowKey} />
@@ -117,12 +120,12 @@
   {/if}
   {#if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">
-      {t('unsaved', { count: editing.failed, reason: editing.unsaved[0]?.trouble ?? '' })}
-      {#snippet actions()}<Button onclick={() => editing.tryAgain()}>{t('saveAgain')}</Button>{/snippet}
+      {t('unsaved', { count: editing.failed, reason: editing.unsaved[0]?.error ?? '' })}
+      {#snippet actions()}<Button onclick={() => editing.retry()}>{t('saveAgain')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#if editing.underWay !== null && editing.underWay.size >= PROGRESS_CELLS_MIN}
-    {@const step = editing.underWay}
+  {#if editing.runningBulkStep !== null && editing.runningBulkStep.size >= PROGRESS_CELLS_MIN}
+    {@const step = editing.runningBulkStep}
     <TableBar testid="many-progress">
       <p>{t('savingCells', { done: step.done, count: step.size })}</p>
       <Button onclick={() => step.stop()}>{t('stop')}</Button>
@@ -143,7 +146,7 @@
           {t('exportSelected')}
         </Button>{/if}
       <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
-      {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showBack(bucket, records.keys)}>
+      {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
           {t('restoreSelected')}
         </Button>{/if}
       <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
@@ -156,14 +159,14 @@
     hasChosen={records.count > 1}
   />
 </section>
-{#if records.asked !== null}
+{#if records.pendingEdit !== null}
   <BulkEditDialog
     {table}
     {editing}
-    {...records.asked}
+    {...records.pendingEdit}
     column={table.columns[mark.column]?.name ?? NAME_COLUMN}
     onDone={(told) => records.changed(told)}
-    onClose={() => (records.asked = null)}
+    onClose={() => (records.pendingEdit = null)}
   />
 {/if}
 

@@ -4,7 +4,7 @@ import { textOf, type FieldKind, type ParsedInput, type RecordField } from '../.
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
 
 /** The text that the cell editor starts with. */
-export function typedOf(field: RecordField | undefined): string {
+export function editorText(field: RecordField | undefined): string {
   if (field === undefined) return '';
   return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
 }
@@ -16,14 +16,14 @@ export function fitsCell(field: RecordField | undefined): boolean {
 
 /** The kind that input in this cell should have: that of its value or, if it is blank, that of its column. */
 export function cellKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
-  return field === undefined || typedOf(field) === '' ? ofColumn : field.kind;
+  return field === undefined || editorText(field) === '' ? ofColumn : field.kind;
 }
 
 /**
  * Parses a cell's input as the kind that `cellKind` returns. Other input becomes text, unless it looks mistyped.
  * @param ofColumn The column's most common kind, or `empty` if it is unknown.
  */
-export function readCell(input: string, field: RecordField | undefined, ofColumn: FieldKind): ParsedInput {
+export function parseCell(input: string, field: RecordField | undefined, ofColumn: FieldKind): ParsedInput {
   const kind = cellKind(field, ofColumn);
   const typed = withoutControls(input, ' ');
   const trimmed = typed.trim();

@@ -48,14 +48,17 @@ export function passes(
 /**
  * Parses a typed bound with the column's decimal mark. Returns `null` if it is blank, and `undefined` if it is invalid.
  */
-export function typedEnd(typed: string, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): number | null | undefined {
+export function parseBound(
+  typed: string,
+  { decimalMark = '.' }: Pick<Column, 'decimalMark'>,
+): number | null | undefined {
   // Accepts `1.` while the user is still typing.
   const text = typed.trim().replace(/[.,]$/, '');
   return text === '' || text === '-' ? null : amountOf(text, decimalMark);
 }
 
 /** The inverse of `parseBound`. */
-export function endWords(end: number | null, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): string {
+export function formatBound(end: number | null, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): string {
   return end === null ? '' : String(end).replace('.', decimalMark);
 }
 
@@ -72,7 +75,7 @@ export function valueChoices(rows: readonly TableRow[], column: string): readonl
 }
 
 /** The label of a filter, such as "B12, C3", "until 21 Dec 2026" or "100 to 200". */
-export function filterWords(filter: ColumnFilter): string {
+export function filterLabel(filter: ColumnFilter): string {
   switch (filter.kind) {
     case 'values':
       return filter.values.size > NAMED_MAX

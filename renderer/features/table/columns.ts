@@ -35,7 +35,7 @@ const SAMPLE_ROWS = 100;
  * Appends a column for each new field in `rows`. Returns the same array if there is none.
  * @param widths The widths that the user set, by column name.
  */
-export function grownColumns(
+export function withNewColumns(
   columns: readonly Column[],
   rows: readonly TableRow[],
   widths: Readonly<Record<string, number>> = {},
@@ -55,7 +55,7 @@ export function grownColumns(
     ...columns,
     ...[...(columns.length > 0 ? [] : first), ...added].map((column) => ({
       ...column,
-      widthPx: bounded(widths[column.name] ?? column.widthPx),
+      widthPx: clampWidth(widths[column.name] ?? column.widthPx),
     })),
   ];
 }
@@ -79,13 +79,13 @@ export function widenedColumns(
 /** The width at which no cell of these rows is cut off. */
 export function fittingWidth(name: string, rows: readonly TableRow[]): number {
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(row, name)), 0);
-  return bounded(
+  return clampWidth(
     Math.max((name.length || t('name').length) * CHARACTER_PX + HEAD_PX, cells * CHARACTER_PX + PADDING_PX),
   );
 }
 
 /** Sorts the columns into the user's order. The name column stays first, and unlisted columns go last. */
-export function inPlaces(columns: readonly Column[], places: readonly string[]): readonly Column[] {
+export function inUserOrder(columns: readonly Column[], places: readonly string[]): readonly Column[] {
   if (places.length === 0) return columns;
   const placeOf = new Map(places.map((name, place) => [name, place]));
   const at = ({ name }: Column): number => (name === NAME_COLUMN ? -1 : (placeOf.get(name) ?? places.length));
@@ -93,17 +93,17 @@ export function inPlaces(columns: readonly Column[], places: readonly string[]):
 }
 
 /** The column names after moving one column to the index `to`. The name column stays first. */
-export function placesAfter(columns: readonly Column[], name: string, to: number): readonly string[] {
+export function orderAfterMove(columns: readonly Column[], name: string, to: number): readonly string[] {
   const others = columns.map((column) => column.name).filter((other) => other !== name);
   return others.toSpliced(Math.max(1, to), 0, name);
 }
 
-export function bounded(widthPx: number): number {
+export function clampWidth(widthPx: number): number {
   return Math.round(Math.min(WIDTH_MAX_PX, Math.max(WIDTH_MIN_PX, widthPx)));
 }
 
 /** The most common kind among a column's filled cells. */
-export function kindIn(rows: readonly TableRow[], name: string): FieldKind {
+export function columnKind(rows: readonly TableRow[], name: string): FieldKind {
   const counts = new Map<FieldKind, number>();
   for (const { fields } of rows.slice(0, SAMPLE_ROWS)) {
     const field = fields.get(name);
@@ -127,7 +127,7 @@ export function sumOf(rows: readonly TableRow[], columns: readonly Column[]): nu
 function columnOf(name: string, sample: readonly TableRow[], rows: readonly TableRow[]): Column {
   const cells = sample.flatMap(({ fields }) => fields.get(name) ?? []);
   const widthPx = initialWidth(name, rows);
-  const kind = kindIn(sample, name);
+  const kind = columnKind(sample, name);
   const texts = cells.flatMap((field) => (field.kind === 'text' && field.text !== '' ? [field.text] : []));
   const decimalMark = kind === 'text' && texts.length > 0 ? decimalMarkOf(texts) : undefined;
   return {

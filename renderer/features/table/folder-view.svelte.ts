@@ -1,6 +1,6 @@
 /** Shows a folder as a list or a table. Without a choice by the user, a larger folder of mostly records is a table. */
 import type { Column } from './columns.ts';
-import { keepLook, readLook, type FolderLook, type LookStorage } from './folder-memory.ts';
+import { saveViewSettings, readViewSettings, type ViewSettings, type ViewStorage } from './view-settings.ts';
 import type { Order } from './rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { isFolder, type ListEntry } from '../../client/key-tree.ts';
@@ -12,13 +12,13 @@ const RECORDS_SHARE = 0.8;
 export class FolderView {
   readonly #team: string;
   readonly #folder: string;
-  readonly #storage: LookStorage;
+  readonly #storage: ViewStorage;
   view = $state<'list' | 'table'>('list');
   #isSettled: boolean;
 
-  constructor(team: string, folder: string, storage: LookStorage) {
+  constructor(team: string, folder: string, storage: ViewStorage) {
     [this.#team, this.#folder, this.#storage] = [team, folder, storage];
-    const { view } = readLook(storage, team, folder);
+    const { view } = readViewSettings(storage, team, folder);
     this.#isSettled = view !== undefined;
     this.view = view ?? 'list';
   }
@@ -26,29 +26,29 @@ export class FolderView {
   choose(view: 'list' | 'table'): void {
     this.#isSettled = true;
     this.view = view;
-    keepLook(this.#storage, this.#team, this.#folder, { view });
+    saveViewSettings(this.#storage, this.#team, this.#folder, { view });
   }
 
   /** The stored view settings. */
-  get look(): FolderLook {
-    return readLook(this.#storage, this.#team, this.#folder);
+  get settings(): ViewSettings {
+    return readViewSettings(this.#storage, this.#team, this.#folder);
   }
 
   /** Stores the width of one column. The other columns keep sizing to their content. */
-  keepWidth(name: string, widthPx: number): void {
-    keepLook(this.#storage, this.#team, this.#folder, { widths: { ...this.look.widths, [name]: widthPx } });
+  saveWidth(name: string, widthPx: number): void {
+    saveViewSettings(this.#storage, this.#team, this.#folder, { widths: { ...this.settings.widths, [name]: widthPx } });
   }
 
-  keepPlaces(columns: readonly Column[]): void {
-    keepLook(this.#storage, this.#team, this.#folder, { places: columns.map(({ name }) => name) });
+  saveColumnOrder(columns: readonly Column[]): void {
+    saveViewSettings(this.#storage, this.#team, this.#folder, { places: columns.map(({ name }) => name) });
   }
 
-  keepOrder(order: Order): void {
-    keepLook(this.#storage, this.#team, this.#folder, { order });
+  saveSortOrder(order: Order): void {
+    saveViewSettings(this.#storage, this.#team, this.#folder, { order });
   }
 
   /** Picks the default view once, from the first entries that load. */
-  settle(entries: readonly ListEntry[]): void {
+  chooseDefault(entries: readonly ListEntry[]): void {
     if (this.#isSettled || entries.length === 0) return;
     this.#isSettled = true;
     const records = entries.filter((entry) => !isFolder(entry) && languageOf(entry.contentType) === 'json').length;

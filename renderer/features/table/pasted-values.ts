@@ -6,33 +6,33 @@
  *     1.250         1250 in German, 1.250 in English
  *     02/03/2026    2026-03-02, or 2026-02-03 in a month-first locale
  */
-import { isMonthFirst } from '../../ui/english-dates.ts';
+import { isMonthFirst } from '../../ui/date-format.ts';
 import type { Notation, PastedNotation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { textOf, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
 import { YEAR_LAST } from '../../../main/shared/fields/spellings.ts';
 import { decimalMarkIn } from '../../../main/shared/merge/amounts.ts';
-import { OWN_CELLS, type Block } from '../../ui/block.ts';
-import { typedOf } from './cell-edit.ts';
-import { kindIn } from './columns.ts';
+import { OWN_CELLS, type Block } from '../../ui/clipboard-cells.ts';
+import { editorText } from './cell-edit.ts';
+import { columnKind } from './columns.ts';
 import type { TableRow } from './rows.ts';
 
 /**
  * Converts a pasted cell to input for a field of this kind.
  * @param at The cell's column in the block.
  */
-export type Meant = (cell: string, kind: FieldKind, at: number) => string;
+export type PasteConverter = (cell: string, kind: FieldKind, at: number) => string;
 
 const THOUSANDS_AND_COMMA = /\d\.\d{3},\d/;
 
 /** Matches the HTML that a spreadsheet copies along with the text. Google Sheets omits `<table>` for a single cell. */
 const SPREADSHEET_HTML = /<table|data-sheets-/i;
 
-export function valuesFrom(
+export function pasteConverter(
   data: Pick<DataTransfer, 'types' | 'getData'> | null,
   block: Block,
   local = systemNotation(),
-): Meant {
+): PasteConverter {
   if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
   // Other text may come from a program, which writes numbers as JSON does.
   const isFormatted = SPREADSHEET_HTML.test(data.getData('text/html'));
@@ -55,16 +55,16 @@ export function valuesFrom(
 /** Converts pasted rows for new records. The first cell, the name, stays unchanged. */
 export function asRecords(
   block: Block,
-  convert: Meant,
+  convert: PasteConverter,
   { rows, columns }: { readonly rows: readonly TableRow[]; readonly columns: readonly { readonly name: string }[] },
 ): Block {
-  const kinds = columns.map(({ name }) => kindIn(rows, name));
+  const kinds = columns.map(({ name }) => columnKind(rows, name));
   return block.map((cells) => cells.map((cell, at) => (at === 0 ? cell : convert(cell, kinds[at] ?? 'text', at))));
 }
 
 /** A field as a spreadsheet in the system's locale expects it on the clipboard. */
 export function clipboardText(field: RecordField | undefined, local = systemNotation()): string {
-  return (field && kindNamed(field.kind).toClipboard?.(textOf(field), local)) ?? typedOf(field);
+  return (field && kindNamed(field.kind).toClipboard?.(textOf(field), local)) ?? editorText(field);
 }
 
 /** Infers the notation from the cells of a column. `local` fills in what they do not reveal. */

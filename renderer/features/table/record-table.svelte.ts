@@ -5,20 +5,20 @@
 import type { Api, ApiEvent, RecordPage } from '../../../main/contract/index.ts';
 import { passes, type ColumnFilter } from './column-filter.ts';
 import {
-  bounded,
+  clampWidth,
   COLUMNS_MAX,
   fittingWidth,
-  grownColumns,
-  inPlaces,
-  placesAfter,
+  withNewColumns,
+  inUserOrder,
+  orderAfterMove,
   widenedColumns,
   type Column,
 } from './columns.ts';
-import type { FolderLook } from './folder-memory.ts';
-import { withFields } from './save-field.ts';
+import type { ViewSettings } from './view-settings.ts';
+import { withFields } from './saving/save-field.ts';
 import {
   BY_NAME,
-  comparing,
+  rowComparator,
   inserted,
   matcherOf,
   NAME_COLUMN,
@@ -49,7 +49,7 @@ const SLICE_MS = 6;
 const SETTLED_PAUSE_MS = 50;
 
 /** An unsaved local edit of a cell. `written` is `undefined` if the edit removes the field. */
-export interface LaidCell {
+export interface UnsavedCell {
   readonly key: string;
   readonly column: string;
   readonly written: string | undefined;
@@ -81,7 +81,7 @@ export class RecordTable {
   others = $state(0);
   partial = $state.raw<readonly number[]>([]);
   /** The folder has more than `ROWS_MAX` records. */
-  isCut = $state(false);
+  isTruncated = $state(false);
 
   /**
    * The columns worth showing: all except those that only repeat the records' names. They are in the order in which
@@ -89,7 +89,7 @@ export class RecordTable {
    */
   #usefulColumns = $state.raw<ReadonlySet<string>>(new Set());
   readonly columns = $derived.by(() => this.#visibleColumns());
-  readonly columnsLeft = $derived(this.#usefulColumns.size - this.columns.length);
+  readonly hiddenColumns = $derived(this.#usefulColumns.size - this.columns.length);
   /** The heading of the name column: the field that repeats the records' names, such as "Inventory no.". */
   readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#usefulColumns.has(name))?.name ?? t('name'));
   readonly shown = $derived.by(() => this.#matching());
@@ -102,14 +102,14 @@ export class RecordTable {
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
-  readonly #unsaved = new Map<string, Map<string, LaidCell>>();
+  readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
   #settledTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #settled = new Map<string, TableRow>();
   /** Reloads after a membership change, because missing records may be reachable now. */
   readonly #reloadMissing = oneAtATime(() => this.reload());
   readonly #takeChanges = oneAtATime(() => this.#readChanged());
 
-  constructor(ports: TablePorts, bucket: string, { widths = {}, places = [], order = BY_NAME }: FolderLook = {}) {
+  constructor(ports: TablePorts, bucket: string, { widths = {}, places = [], order = BY_NAME }: ViewSettings = {}) {
     this.#ports = ports;
     this.#widths = widths;
     this.#columnOrder = places;
@@ -142,9 +142,9 @@ export class RecordTable {
       for (let requested: Promise<RecordPage> | undefined = fetchPage(FIRST_ROWS); requested !== undefined;) {
         const page: RecordPage = await requested;
         if (load !== this.#load) return;
-        this.isCut = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
+        this.isTruncated = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
         // Requests the next page while this one is parsed.
-        requested = page.next === undefined || this.isCut ? undefined : fetchPage(LATER_ROWS, page.next);
+        requested = page.next === undefined || this.isTruncated ? undefined : fetchPage(LATER_ROWS, page.next);
         requested?.catch(() => undefined);
         const rows = await parseInSlices(page.rows);
         if (load !== this.#load) return;
@@ -208,7 +208,7 @@ export class RecordTable {
   }
 
   /** Shows records that were changed or created locally. */
-  take(rows: readonly TableRow[]): void {
+  showSaved(rows: readonly TableRow[]): void {
     this.#exemptFromFilter(rows.map(({ key }) => key));
     this.#replace([], rows);
   }
@@ -217,7 +217,7 @@ export class RecordTable {
    * Shows unsaved edits until `settle` is called for each.
    * @param seen The row to show if the record has left the table.
    */
-  lay(cells: readonly LaidCell[], seen?: TableRow): void {
+  showUnsaved(cells: readonly UnsavedCell[], seen?: TableRow): void {
     for (const cell of cells)
       this.#unsaved.set(cell.key, new Map([...(this.#unsaved.get(cell.key) ?? []), [cell.column, cell]]));
     const keys = new Set(cells.map(({ key }) => key));
@@ -230,7 +230,7 @@ export class RecordTable {
    * Ends an unsaved edit.
    * @param row The saved record, or `undefined` if the cell was not saved and the record must be fetched again.
    */
-  settle(cell: LaidCell, row: TableRow | undefined): void {
+  settle(cell: UnsavedCell, row: TableRow | undefined): void {
     const unsaved = this.#unsaved.get(cell.key);
     if (unsaved?.get(cell.column) === cell) unsaved.delete(cell.column);
     if (unsaved?.size === 0) this.#unsaved.delete(cell.key);
@@ -247,12 +247,12 @@ export class RecordTable {
 
   /** @param to The zero-based target index. */
   moveColumn(name: string, to: number): void {
-    this.#columnOrder = placesAfter(this.columns, name, to);
+    this.#columnOrder = orderAfterMove(this.columns, name, to);
   }
 
   /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */
   setWidth(name: string, widthPx = fittingWidth(name, this.shown)): number {
-    const wanted = bounded(widthPx);
+    const wanted = clampWidth(widthPx);
     this.#widths = { ...this.#widths, [name]: wanted };
     this.#allColumns = this.#allColumns.map((column) =>
       column.name === name ? { ...column, widthPx: wanted } : column,
@@ -344,12 +344,12 @@ export class RecordTable {
     this.rows = next;
   }
 
-  #comparing(): ReturnType<typeof comparing> {
-    return comparing(this.order, this.#allColumns.find(({ name }) => name === this.order.column)?.decimalMark);
+  #comparing(): ReturnType<typeof rowComparator> {
+    return rowComparator(this.order, this.#allColumns.find(({ name }) => name === this.order.column)?.decimalMark);
   }
 
   #addColumns(rows: readonly TableRow[]): void {
-    this.#allColumns = grownColumns(this.#allColumns, rows, this.#widths);
+    this.#allColumns = withNewColumns(this.#allColumns, rows, this.#widths);
     const added = this.#allColumns.filter(
       ({ name }) => !this.#usefulColumns.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)),
     );
@@ -358,7 +358,7 @@ export class RecordTable {
 
   #visibleColumns(): readonly Column[] {
     const visibleNames = new Set([...this.#usefulColumns].slice(0, COLUMNS_MAX));
-    return inPlaces(
+    return inUserOrder(
       this.#allColumns.filter(({ name }) => visibleNames.has(name)),
       this.#columnOrder,
     );

@@ -46,7 +46,7 @@ export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | u
   if (flat !== undefined) return new FlatRow({ ...plain, text }, flat);
   const fields = fieldsIn(text);
   if (fields === undefined) return undefined;
-  const words = [...fields.values()].map((field) => searchText(field.text, cellWords(field)));
+  const words = [...fields.values()].map((field) => searchText(field.text, formatField(field)));
   return {
     ...plain,
     fields,
@@ -126,7 +126,7 @@ function fieldsIn(text: string): ReadonlyMap<string, RecordField> | undefined {
   return fields === undefined ? undefined : new Map(fields.map((field) => [field.name, field]));
 }
 
-export function cellWords(field: RecordField | undefined): string {
+export function formatField(field: RecordField | undefined): string {
   return field === undefined ? '' : kindNamed(field.kind).format(textOf(field));
 }
 
@@ -167,7 +167,10 @@ function wordMatcher(words: string): (sought: string) => boolean {
  * cells are last in both directions. The comparator caches each row's sort key, so create one per sort.
  * @param decimalMark Set if the column's strings are amounts.
  */
-export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark): (a: TableRow, b: TableRow) => number {
+export function rowComparator(
+  { column, isDown }: Order,
+  decimalMark?: DecimalMark,
+): (a: TableRow, b: TableRow) => number {
   const byName = (a: TableRow, b: TableRow): number => compareNames(a.key, b.key);
   const sign = isDown ? -1 : 1;
   if (column === NAME_COLUMN) return (a, b) => sign * byName(a, b);

@@ -5,7 +5,7 @@
   import MemberWords from '../../ui/MemberWords.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
-  import type { Welcome } from './team.svelte.ts';
+  import type { Welcome } from './welcome.svelte.ts';
   import { translated } from '../../../main/shared/phrases.ts';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';

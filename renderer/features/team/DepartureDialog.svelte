@@ -1,7 +1,7 @@
 <script lang="ts">
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
-  import { writerAt, writerWords } from '../../client/writer.ts';
+  import { writerAt, writerText } from '../../client/writer.ts';
   import type { Departure } from './departure.svelte.ts';
   import { t } from './messages.ts';
 
@@ -15,7 +15,7 @@
     const { asked, alone } = departure;
     if (asked?.kind === 'remove') {
       return {
-        title: t('removeTitle', { name: writerWords(writerAt(asked.member)) }),
+        title: t('removeTitle', { name: writerText(writerAt(asked.member)) }),
         text: t('removeText'),
         action: t('remove'),
       };

@@ -5,7 +5,7 @@
   import Progress from '../../ui/Progress.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Doctor } from '../diagnostics/doctor.svelte.ts';
-  import { firstSyncWords, getFirstSync } from './first-sync.svelte.ts';
+  import { firstSyncText, getFirstSync } from './first-sync.svelte.ts';
   import AddressForm from '../diagnostics/AddressForm.svelte';
   import FindingList from '../diagnostics/FindingList.svelte';
   import WelcomePage from './WelcomePage.svelte';
@@ -27,7 +27,7 @@
 
   // Run the doctor only while this device is isolated.
   $effect(() => {
-    const isWanted = isolation.isSo;
+    const isWanted = isolation.isIsolated;
     untrack(() => {
       if (isWanted) doctor ??= new Doctor(app);
       else {
@@ -48,9 +48,9 @@
   {/snippet}
   {#if doctor === null}
     <div class="progress">
-      <Progress label={t('firstSync')} done={firstSync.done} of={firstSync.most} />
+      <Progress label={t('firstSync')} done={firstSync.done} of={firstSync.total} />
       <p role="status" data-testid="first-sync-words">
-        {firstSyncWords(firstSync)}
+        {firstSyncText(firstSync)}
       </p>
     </div>
   {:else}

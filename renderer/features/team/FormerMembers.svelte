@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
 
-  import { writerAt, writerBy, writerWords } from '../../client/writer.ts';
+  import { writerAt, writerBy, writerText } from '../../client/writer.ts';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
@@ -16,14 +16,14 @@
   <ul>
     {#each members as member (member.memberId)}
       <li data-testid="former-member" data-member={member.memberId}>
-        <strong>{writerWords(writerAt(member))}</strong>
+        <strong>{writerText(writerAt(member))}</strong>
         {#if member.status === 'left'}
           {t('formerLeft')}
         {:else if member.removed === null}
           {t('formerRemoved')}
         {:else}
           <TimeMessage
-            parts={t.rich('formerRemovedBy', { name: writerWords(writerBy(member.removed)) })}
+            parts={t.rich('formerRemovedBy', { name: writerText(writerBy(member.removed)) })}
             at={member.removed.at}
           />
         {/if}

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
 
-  import { writerBy, writerWords } from '../../client/writer.ts';
+  import { writerBy, writerText } from '../../client/writer.ts';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
@@ -30,7 +30,7 @@
     </div>
     <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}
-    {@const name = invite.used.byName === '' ? t('unknownDevice') : writerWords(writerBy(invite.used))}
+    {@const name = invite.used.byName === '' ? t('unknownDevice') : writerText(writerBy(invite.used))}
     <span class="used"><UserCheck size={18} aria-hidden="true" /></span>
     <div>
       <p>

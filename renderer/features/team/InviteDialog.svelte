@@ -7,7 +7,7 @@
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Invitation } from './invitation.svelte.ts';
-  import Later from '../../ui/Later.svelte';
+  import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
@@ -15,7 +15,7 @@
   const app = getApp();
   const invitation = new Invitation(app.client);
   void invitation.create();
-  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.look())));
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
   const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
   const qrCode = () => import('../../ui/qr/QrCode.svelte');

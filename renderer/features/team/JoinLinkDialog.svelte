@@ -4,8 +4,8 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Welcome } from './team.svelte.ts';
-  import InviteSaying from './InviteSaying.svelte';
+  import { Welcome } from './welcome.svelte.ts';
+  import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';
   import { t } from './messages.ts';
 

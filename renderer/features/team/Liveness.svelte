@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CircleCheck, CircleDashed, CircleHelp, CircleOff } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { seenWords } from '../../ui/time.ts';
+  import { formatLastSeen } from '../../ui/time.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 
@@ -19,7 +19,7 @@
     if (member.self || isConnecting || member.liveness === 'alive') return '';
     return member.lastHeardMs === null
       ? t('neverSeen')
-      : t('lastSeen', { when: seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
+      : t('lastSeen', { when: formatLastSeen(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
   });
 </script>
 

@@ -5,8 +5,8 @@
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
-  import { clockWarning } from '../../client/doctor-messages.ts';
-  import { writerAt, writerParts, writerShort, writerWords } from '../../client/writer.ts';
+  import { clockWarning } from '../../client/doctor-text.ts';
+  import { writerAt, writerParts, writerShort, writerText } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Liveness from './Liveness.svelte';
   import { t } from './messages.ts';
@@ -47,7 +47,7 @@
       <Button
         variant="ghost"
         data-testid="remove-member"
-        aria-label={t('removeMember', { name: writerWords(writer) })}
+        aria-label={t('removeMember', { name: writerText(writer) })}
         onclick={onRemove}
       >
         <UserMinus aria-hidden="true" />{t('removeButton')}

@@ -3,7 +3,7 @@
   import { Radar, TriangleAlert } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
-  import type { Welcome } from './team.svelte.ts';
+  import type { Welcome } from './welcome.svelte.ts';
   import PersonField from './PersonField.svelte';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
@@ -37,7 +37,7 @@
             {#if neighbour.person !== null}<span class="hint">
                 <Message parts={t.rich('letsYouIn', { person: neighbour.person })} {name} />
               </span>{/if}
-            {#if neighbours.isDouble(neighbour)}<span class="double">
+            {#if neighbours.isDuplicate(neighbour)}<span class="double">
                 <TriangleAlert size={14} aria-hidden="true" />{t('duplicateTeam')}
               </span>{/if}
           </span>

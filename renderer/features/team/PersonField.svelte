@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The optional field for the user's name, prefilled if a name was saved earlier. */
   import Field from '../../ui/Field.svelte';
-  import type { Welcome } from './team.svelte.ts';
+  import type { Welcome } from './welcome.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -6,7 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { PhoneAdding, type PhoneList } from './phones.svelte.ts';
-  import Later from '../../ui/Later.svelte';
+  import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
@@ -21,7 +21,7 @@
   const person = app.status?.person ?? null;
   const adding = new PhoneAdding(app.client, person === null ? t('phone') : t('personsPhone', { person }));
   const hosts = $derived(list.all?.hosts ?? []);
-  const came = $derived(adding.cameIn(list.all));
+  const came = $derived(adding.connectedPhone(list.all));
   const step = $derived(adding.made === null ? 'name' : came === undefined ? 'code' : 'done');
   const qrCode = () => import('../../ui/qr/QrCode.svelte');
 

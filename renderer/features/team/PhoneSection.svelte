@@ -53,7 +53,7 @@
             busy={list.busy === phone.phoneId}
             data-testid="take-phone-back"
             aria-label={t('revokePhone', { name: visible(phone.name) })}
-            onclick={() => void list.takeBack(phone)}
+            onclick={() => void list.revoke(phone)}
           >
             {t('revokePhoneButton')}
           </Button>

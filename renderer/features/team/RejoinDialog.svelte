@@ -1,7 +1,7 @@
 <script lang="ts">
   import Dialog from '../../ui/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Welcome } from './team.svelte.ts';
+  import { Welcome } from './welcome.svelte.ts';
   import WelcomeForm from './WelcomeForm.svelte';
   import { t } from './messages.ts';
 

@@ -12,10 +12,10 @@
   import { isForScreen } from '../../context/shortcuts.ts';
   import DepartureDialog from './DepartureDialog.svelte';
   import FormerMembers from './FormerMembers.svelte';
-  import LetInPanel from './LetInPanel.svelte';
+  import LetInPanel from './PairingPanel.svelte';
   import MemberRow from './MemberRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
-  import Unanswered from '../../context/Unanswered.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -98,7 +98,7 @@
     <Unanswered
       waiting={t('membersLoading')}
       title={t('membersUnknown')}
-      trouble={app.trouble}
+      trouble={app.error}
       onRetry={() => void app.refreshTeam()}
     />
   {/if}

@@ -2,9 +2,9 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import { untrack } from 'svelte';
-  import type { Welcome } from './team.svelte.ts';
+  import type { Welcome } from './welcome.svelte.ts';
   import InvitePictureField from './InvitePictureField.svelte';
-  import InviteSaying from './InviteSaying.svelte';
+  import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';
   import { t } from './messages.ts';
 

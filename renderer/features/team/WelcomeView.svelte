@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
-  import { Welcome } from './team.svelte.ts';
+  import { Welcome } from './welcome.svelte.ts';
   import DoctorDrawer from '../diagnostics/DoctorDrawer.svelte';
   import AskedNeighbour from './AskedNeighbour.svelte';
   import NeighbourTeams from './NeighbourTeams.svelte';

@@ -4,8 +4,8 @@ import { createContext } from 'svelte';
 import { t } from './messages.ts';
 
 /** No estimate is shown until this much time has passed and this share has arrived. */
-const TOLD_AFTER_MS = 5_000;
-const TOLD_SHARE = 0.2;
+const ESTIMATE_AFTER_MS = 5_000;
+const ESTIMATE_SHARE = 0.2;
 /** The estimate is hidden after this long without progress. */
 const STALLED_MS = 10_000;
 const MINUTE_MS = 60_000;
@@ -14,8 +14,8 @@ export class FirstSync {
   #isSkipped = $state(false);
   #isJoining = $state(false);
   /** The peak number of partitions to fetch. Partitions hold roughly equal numbers of records. */
-  most = $state(0);
-  owed = $state(0);
+  total = $state(0);
+  remaining = $state(0);
   /** Records stored locally so far. */
   here = $state(0);
   /** The number of devices that are sending data. */
@@ -30,22 +30,22 @@ export class FirstSync {
   }
 
   get done(): number {
-    return this.most - this.owed;
+    return this.total - this.remaining;
   }
 
-  look(status: Status | null, nowMs: number): void {
+  update(status: Status | null, nowMs: number): void {
     this.#isJoining = status?.membership?.status === 'joining';
     if (status === null || !this.#isJoining) {
       this.#isSkipped = false;
-      [this.most, this.owed, this.minutesLeft] = [0, 0, null];
+      [this.total, this.remaining, this.minutesLeft] = [0, 0, null];
       return;
     }
     const { owed, underWay } = status.transfers;
     // Restart the clock until the first partition arrives, so that time spent connecting does not count.
-    if (owed >= this.most) this.#beganMs = nowMs;
-    if (owed !== this.owed) this.#lastMs = nowMs;
-    this.most = Math.max(this.most, owed);
-    this.owed = owed;
+    if (owed >= this.total) this.#beganMs = nowMs;
+    if (owed !== this.remaining) this.#lastMs = nowMs;
+    this.total = Math.max(this.total, owed);
+    this.remaining = owed;
     this.here = status.counts.keys;
     this.sources = underWay.filter(({ direction }) => direction === 'in').length;
     this.minutesLeft = this.#minutesAt(nowMs);
@@ -57,13 +57,14 @@ export class FirstSync {
 
   #minutesAt(nowMs: number): number | null {
     const tookMs = nowMs - this.#beganMs;
-    if (tookMs < TOLD_AFTER_MS || this.done < this.most * TOLD_SHARE || nowMs - this.#lastMs > STALLED_MS) return null;
-    return Math.ceil((tookMs * this.owed) / this.done / MINUTE_MS);
+    if (tookMs < ESTIMATE_AFTER_MS || this.done < this.total * ESTIMATE_SHARE || nowMs - this.#lastMs > STALLED_MS)
+      return null;
+    return Math.ceil((tookMs * this.remaining) / this.done / MINUTE_MS);
   }
 }
 
 /** "1,240 notes and records are here. The rest comes from 2 devices, in about 3 minutes." */
-export function firstSyncWords({
+export function firstSyncText({
   here,
   sources,
   minutesLeft,

@@ -30,7 +30,7 @@ export class Invitation {
   }
 
   /** Checks whether the invitation was used. Call when the member list changes. */
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     const { made } = this;
     if (made === null) return;
     const all = await this.#client.invites({}).catch((): readonly InviteInfo[] => []);

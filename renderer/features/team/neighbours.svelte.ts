@@ -5,7 +5,7 @@ import { messageOf, type Client } from '../../client/client.ts';
 type NeighbourClient = Pick<Client, 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking'>;
 
 /** Polling also keeps the member's discovery running. */
-const LOOK_EVERY_MS = 1_000;
+const POLL_MS = 1_000;
 const NOBODY: NeighboursInfo = { isLooking: false, neighbours: [], asked: null };
 
 export class Neighbours {
@@ -17,12 +17,12 @@ export class Neighbours {
 
   constructor(client: NeighbourClient) {
     this.#client = client;
-    this.#timer = setInterval(() => void this.#look(), LOOK_EVERY_MS);
-    void this.#look();
+    this.#timer = setInterval(() => void this.#refresh(), POLL_MS);
+    void this.#refresh();
   }
 
   /** True if another host advertises the same names. Only the words can tell the two apart. */
-  isDouble({ id, team, person }: NeighbourInfo): boolean {
+  isDuplicate({ id, team, person }: NeighbourInfo): boolean {
     return this.info.neighbours.some((other) => other.id !== id && other.team === team && other.person === person);
   }
 
@@ -32,7 +32,7 @@ export class Neighbours {
     try {
       this.info = await this.#client.askNeighbour({ id, confirms: true, ...who });
     } catch (error) {
-      await this.#look();
+      await this.#refresh();
       if (this.info.asked === null) this.error = messageOf(error);
     }
   }
@@ -51,7 +51,7 @@ export class Neighbours {
   }
 
   /** Keeps the previous result if the call fails, as it does while joining or disconnected. */
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     this.info = await this.#client.neighbours({}).catch(() => this.info);
   }
 }

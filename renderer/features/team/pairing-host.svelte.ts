@@ -8,7 +8,7 @@ type DoorClient = Pick<Client, 'door' | 'openDoor' | 'closeDoor' | 'answerDoor'>
 
 const CLOSED: DoorInfo = { openUntil: null, asking: null };
 
-export class LettingIn {
+export class PairingHost {
   readonly #client: DoorClient;
   info = $state.raw<DoorInfo>(CLOSED);
   /** The error from the last action, or `null`. */
@@ -20,7 +20,7 @@ export class LettingIn {
   }
 
   /** Call on each `door` event. */
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     try {
       this.info = await this.#client.door({});
     } catch (error) {
@@ -53,9 +53,9 @@ export class LettingIn {
       this.error = messageOf(error);
     } finally {
       this.busy = false;
-      await this.look();
+      await this.refresh();
     }
   }
 }
 
-export const [getPairingHost, setPairingHost] = createContext<LettingIn>();
+export const [getPairingHost, setPairingHost] = createContext<PairingHost>();

@@ -26,7 +26,7 @@ export class PhoneList {
   }
 
   /** Reloads the list on failure, because the phone's key may have expired. */
-  async takeBack({ phoneId }: PhoneInfo): Promise<void> {
+  async revoke({ phoneId }: PhoneInfo): Promise<void> {
     if (this.busy !== null) return;
     this.busy = phoneId;
     try {
@@ -70,7 +70,7 @@ export class PhoneAdding {
   }
 
   /** Returns the phone that scanned the displayed code, if any. */
-  cameIn(phones: Phones | null): PhoneInfo | undefined {
+  connectedPhone(phones: Phones | null): PhoneInfo | undefined {
     return phones?.phones.find(({ phoneId, seenAt }) => phoneId === this.made?.phoneId && seenAt !== null);
   }
 }

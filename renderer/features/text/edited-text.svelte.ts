@@ -3,11 +3,20 @@
  * can be undone. `open` and `receive` apply external changes, which cannot.
  */
 import { replacement, type Changes } from '../../../main/shared/merge/changes.ts';
-import { edited, kept, opened, received, redone, undone, type News, type Turned } from './own-edits.ts';
+import {
+  edited,
+  withSavePoint,
+  opened,
+  received,
+  redone,
+  undone,
+  type RemoteChange,
+  type UndoResult,
+} from './undo-history.ts';
 
 export class EditedText {
   #edits = $state.raw(opened(''));
-  #paused = false;
+  #isStepEnded = false;
 
   get text(): string {
     return this.#edits.text;
@@ -27,40 +36,40 @@ export class EditedText {
   }
 
   /** Applies a remote change; `joined` is the merged text. Local edits stay undoable, remote ones are not. */
-  receive(news: News, joined: string): void {
+  receive(news: RemoteChange, joined: string): void {
     if (this.text !== joined || news.common !== news.theirs) this.#edits = received(this.#edits, news, joined);
   }
 
   /** `what` names the edited part. With `typing`, consecutive edits of that part form one undo step. */
   edit(change: Changes | string, what: string, typing: boolean): void {
     const changes = typeof change === 'string' ? replacement(this.text, change) : change;
-    this.#edits = edited(this.#edits, changes, what, typing && !this.#paused);
-    this.#paused = false;
+    this.#edits = edited(this.#edits, changes, what, typing && !this.#isStepEnded);
+    this.#isStepEnded = false;
   }
 
   /** Call when a save starts. Others may base their edits on this text while the current undo step keeps growing. */
-  keep(): void {
-    this.#edits = kept(this.#edits);
+  markSaving(): void {
+    this.#edits = withSavePoint(this.#edits);
   }
 
   /** Makes the next edit start a new undo step. */
-  pause(): void {
-    this.#paused = true;
+  endUndoStep(): void {
+    this.#isStepEnded = true;
   }
 
   /** @returns the offset of the change, or `undefined` if there is nothing to undo. */
   undo(): number | undefined {
-    return this.#turn(undone(this.#edits));
+    return this.#apply(undone(this.#edits));
   }
 
   redo(): number | undefined {
-    return this.#turn(redone(this.#edits));
+    return this.#apply(redone(this.#edits));
   }
 
-  #turn(turned: Turned | undefined): number | undefined {
+  #apply(turned: UndoResult | undefined): number | undefined {
     if (turned === undefined) return undefined;
     this.#edits = turned.edits;
-    this.#paused = true;
+    this.#isStepEnded = true;
     return turned.at;
   }
 }

@@ -30,7 +30,7 @@ export interface PlaceMark {
   /** Other members' values for a text that was also changed locally. */
   readonly beside: readonly { readonly member: string; readonly text: string }[];
   /** Whether someone else has removed the item or field. */
-  readonly isGone: boolean;
+  readonly isRemoved: boolean;
 }
 
 /** An absent property means that the local value is shown. */
@@ -62,7 +62,7 @@ interface Parts {
 }
 
 export const NO_MARKS: FormMarks = { items: new Map(), fields: new Map(), added: [] };
-const NOTHING: PlaceMark = { here: [], beside: [], isGone: false };
+const NOTHING: PlaceMark = { here: [], beside: [], isRemoved: false };
 
 /** @param saved The common base of all edits. */
 export function formMarks(saved: string, mine: string, others: readonly OtherText[]): FormMarks {
@@ -82,7 +82,7 @@ export function formMarks(saved: string, mine: string, others: readonly OtherTex
       added.push(...addedItems({ before, own, theirs }, added));
     }
     const place = cursor === null ? undefined : placeAt(text, cursor);
-    if (place !== undefined) stand(place, member, { items, fields });
+    if (place !== undefined) markCursor(place, member, { items, fields });
   }
   return { items, fields, added };
 }
@@ -102,11 +102,11 @@ function markItems(
     if (mine === undefined || their === was) continue;
     const mark: ItemMark = marks.get(key) ?? NOTHING;
     if (their === undefined) {
-      if (isSameItem(mine, was)) marks.set(key, { ...mark, isGone: true });
+      if (isSameItem(mine, was)) marks.set(key, { ...mark, isRemoved: true });
       continue;
     }
-    const text = joined(was.text, mark.text ?? mine.text, their.text);
-    const done = joined(was.done, mark.done ?? mine.done, their.done);
+    const text = compare(was.text, mark.text ?? mine.text, their.text);
+    const done = compare(was.done, mark.done ?? mine.done, their.done);
     if (text === undefined && done === undefined) continue;
     marks.set(key, {
       ...mark,
@@ -126,10 +126,10 @@ function markFields(
     // A field that was removed locally stays removed.
     if (was !== undefined && mine === undefined) continue;
     const mark: FieldMark = marks.get(name) ?? NOTHING;
-    const change = joined(was?.written, (mark.field ?? mine)?.written, their?.written);
+    const change = compare(was?.written, (mark.field ?? mine)?.written, their?.written);
     if (change === undefined) continue;
     if (their === undefined) {
-      if (change.is === 'theirs') marks.set(name, { ...mark, isGone: true });
+      if (change.is === 'theirs') marks.set(name, { ...mark, isRemoved: true });
     } else if (change.is === 'theirs') marks.set(name, { ...mark, field: their, by: member });
     else marks.set(name, { ...mark, beside: [...mark.beside, { member, text: textOf(their) }] });
   }
@@ -147,7 +147,7 @@ function addedItems({ before, own, theirs }: Sides, known: readonly AddedItem[])
   return added;
 }
 
-function stand(
+function markCursor(
   place: FormPlace,
   member: string,
   { items, fields }: { readonly items: Map<string, ItemMark>; readonly fields: Map<string, FieldMark> },
@@ -159,7 +159,7 @@ function stand(
 }
 
 /** Returns `undefined` if their value is unchanged or equals the local one. */
-function joined<T>(was: T, mine: T, theirs: T): { readonly is: 'theirs' | 'both' } | undefined {
+function compare<T>(was: T, mine: T, theirs: T): { readonly is: 'theirs' | 'both' } | undefined {
   if (theirs === was || theirs === mine) return undefined;
   return { is: mine === was ? 'theirs' : 'both' };
 }
@@ -172,7 +172,7 @@ function isSameItem(one: ChecklistItem, other: ChecklistItem): boolean {
  * The remote values to show beside an input. While the user types in it, they include the value that would otherwise be
  * drawn inside. A member with several windows is listed once, with the latest value.
  */
-export function besideOf(
+export function remoteValuesOf(
   mark: PlaceMark | undefined,
   shown: string | undefined,
   isWriting: boolean,

@@ -1,7 +1,7 @@
 /** Positions other windows' unsaved typing in the local text. */
 import type { TypingWindow } from '../../../main/contract/index.ts';
-import { laidOver, type Piece } from './rebase.ts';
-import { typedOver, typedSplices, type SavedText } from './unsaved.ts';
+import { rebase, type Piece } from './rebase.ts';
+import { rebaseTyping, typedSplices, type SavedText } from './unsaved.ts';
 
 /** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
 export interface Mark extends Piece {
@@ -19,9 +19,9 @@ export function marksOf(
   if (newest === undefined) return [];
   const mine = typedSplices(newest.text, text);
   const placed = others.flatMap(({ member, window, unsaved }) =>
-    typedOver(saved, unsaved, member).flatMap((piece) =>
+    rebaseTyping(saved, unsaved, member).flatMap((piece) =>
       // A local deletion can move two marks to the same offset; `savedAt` preserves their order.
-      laidOver([piece], mine, window < self).map((one) => ({ mark: { ...one, member }, window, savedAt: piece.from })),
+      rebase([piece], mine, window < self).map((one) => ({ mark: { ...one, member }, window, savedAt: piece.from })),
     ),
   );
   return placed

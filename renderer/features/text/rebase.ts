@@ -10,12 +10,12 @@ export interface Piece extends TypedSplice {
 }
 
 /** @param isFirst Whether their insertion comes first when both insert at the same offset. */
-export function laidOver(theirs: readonly Piece[], mine: readonly TypedSplice[], isFirst: boolean): readonly Piece[] {
+export function rebase(theirs: readonly Piece[], mine: readonly TypedSplice[], isFirst: boolean): readonly Piece[] {
   return theirs.flatMap(({ from, to, insert, cursor }) => {
-    const at = offsetAfter(mine, from, isFirst);
+    const at = mapOffset(mine, from, isFirst);
     return [
       ...(insert === '' && cursor === null ? [] : [{ from: at, to: at, insert, cursor }]),
-      ...keptOf(mine, from, to),
+      ...mapDeletion(mine, from, to),
     ];
   });
 }
@@ -45,7 +45,7 @@ export function withCursor(splices: readonly TypedSplice[], cursor: number | nul
 }
 
 /** Maps an offset through splices. @param isFirst Whether the offset stays before text inserted exactly there. */
-export function offsetAfter(splices: readonly TypedSplice[], at: number, isFirst: boolean): number {
+export function mapOffset(splices: readonly TypedSplice[], at: number, isFirst: boolean): number {
   let shift = 0;
   for (const { from, to, insert } of splices) {
     if (from > at || (from === at && isFirst)) break;
@@ -56,7 +56,7 @@ export function offsetAfter(splices: readonly TypedSplice[], at: number, isFirst
 }
 
 /** Maps the deletion of a range through splices, as deletions of the parts that they left. */
-function keptOf(splices: readonly TypedSplice[], start: number, end: number): readonly Piece[] {
+function mapDeletion(splices: readonly TypedSplice[], start: number, end: number): readonly Piece[] {
   const cuts: Piece[] = [];
   const cut = (from: number, to: number, shift: number): void => {
     if (from < to) cuts.push({ from: from + shift, to: to + shift, insert: '', cursor: null });

@@ -12,11 +12,11 @@ import { trimmed } from '../../../main/shared/merge/changes.ts';
 import { splicesBetween } from '../../../main/shared/merge/difference.ts';
 import { fingerprint } from '../../client/fingerprint.ts';
 import type { OtherText } from './form-marks.ts';
-import { laidOver, withCursor, type Piece } from './rebase.ts';
+import { rebase, withCursor, type Piece } from './rebase.ts';
 
 export interface SavedText {
   readonly text: string;
-  readonly print: string;
+  readonly fingerprint: string;
   /** The member who wrote this version; `null` for a merge or if unknown. */
   readonly by: string | null;
 }
@@ -31,7 +31,7 @@ const SAVED_MAX = 3;
 export const NOTHING_TYPED: Unsaved = { over: [], cursor: null };
 
 export function withSaved(saved: readonly SavedText[], text: string, by: string | null): readonly SavedText[] {
-  return [{ text, by, print: fingerprint(text) }, ...saved].slice(0, SAVED_MAX);
+  return [{ text, by, fingerprint: fingerprint(text) }, ...saved].slice(0, SAVED_MAX);
 }
 
 /**
@@ -44,7 +44,7 @@ export function unsavedOf(text: string, saved: readonly SavedText[], self: strin
   const end = saved.findIndex(({ by }) => by !== self);
   const over = saved
     .slice(0, end < 0 ? saved.length : end + 1)
-    .map((one) => ({ saved: one.print, splices: typedSplices(one.text, text) }));
+    .map((one) => ({ saved: one.fingerprint, splices: typedSplices(one.text, text) }));
   const told = over.filter(
     ({ splices }) =>
       splices.length <= SPLICES_MAX &&
@@ -67,14 +67,14 @@ export function typedSplices(before: string, after: string): readonly TypedSplic
 }
 
 /** Rebases a window's typing onto the newest saved text. The result is empty if none of its bases is known here. */
-export function typedOver(saved: readonly SavedText[], { over, cursor }: Unsaved, by: string): readonly Piece[] {
+export function rebaseTyping(saved: readonly SavedText[], { over, cursor }: Unsaved, by: string): readonly Piece[] {
   const [newest] = saved;
   for (const one of saved) {
-    const splices = over.find(({ saved: print }) => print === one.print)?.splices;
+    const splices = over.find(({ saved: print }) => print === one.fingerprint)?.splices;
     if (splices !== undefined && newest !== undefined) {
       if ((splices.at(-1)?.to ?? 0) > one.text.length) return [];
       const pieces = withCursor(splices, cursor, one.text.length);
-      return one === newest ? pieces : laidOver(pieces, typedSplices(one.text, newest.text), false);
+      return one === newest ? pieces : rebase(pieces, typedSplices(one.text, newest.text), false);
     }
     // This save may already contain that window's edits, so an older base would show them twice.
     if (one.by === null || one.by === by) return [];
@@ -86,8 +86,8 @@ export function typedOver(saved: readonly SavedText[], { over, cursor }: Unsaved
 export function textsOf(saved: readonly SavedText[], windows: readonly TypingWindow[]): readonly OtherText[] {
   const text = saved[0]?.text ?? '';
   return windows.flatMap(({ member, unsaved }) => {
-    const pieces = typedOver(saved, unsaved, member);
-    return pieces.length === 0 ? [] : [{ member, text: applied(text, pieces), cursor: cursorAfter(pieces) }];
+    const pieces = rebaseTyping(saved, unsaved, member);
+    return pieces.length === 0 ? [] : [{ member, text: applySplices(text, pieces), cursor: cursorAfter(pieces) }];
   });
 }
 
@@ -95,20 +95,20 @@ export function textsOf(saved: readonly SavedText[], windows: readonly TypingWin
  * Whether one of a window's messages described exactly `text`. If not, the save came from a script or another window,
  * and was not seen being typed.
  */
-export function wasTold(text: string, saved: readonly SavedText[], told: readonly Unsaved[]): boolean {
+export function wasPublished(text: string, saved: readonly SavedText[], told: readonly Unsaved[]): boolean {
   return told.some(({ over }) =>
     over.some(({ saved: print, splices }) => {
-      const before = saved.find((one) => one.print === print)?.text;
+      const before = saved.find((one) => one.fingerprint === print)?.text;
       const length = splices.reduce(
         (sum, { from, to, insert }) => sum + insert.length - (to - from),
         before?.length ?? 0,
       );
-      return before !== undefined && length === text.length && applied(before, splices) === text;
+      return before !== undefined && length === text.length && applySplices(before, splices) === text;
     }),
   );
 }
 
-export function applied(text: string, splices: readonly TypedSplice[]): string {
+export function applySplices(text: string, splices: readonly TypedSplice[]): string {
   let [after, at] = ['', 0];
   for (const { from, to, insert } of splices) {
     after += text.slice(at, Math.max(at, from)) + insert;

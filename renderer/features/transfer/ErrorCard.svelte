@@ -1,10 +1,10 @@
 <script lang="ts">
   /** An error with advice on how to recover. */
   import { TriangleAlert } from '@lucide/svelte';
-  import type { Trouble } from '../../client/transfer-messages.ts';
+  import type { TransferError } from '../../client/transfer-text.ts';
 
   interface Props {
-    trouble: Trouble;
+    trouble: TransferError;
     testid: string;
   }
   let { trouble, testid }: Props = $props();

@@ -6,13 +6,13 @@
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { saveFile } from '../../ui/save-file.ts';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { FileExport } from './file-export.svelte.ts';
-  import { missedWords } from '../../client/missed-words.ts';
+  import { exportGapsText } from '../../client/offline-text.ts';
   import ErrorCard from './ErrorCard.svelte';
   import { bucketIn } from '../../context/screens.ts';
   import { t } from './messages.ts';
@@ -39,9 +39,9 @@
     ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: t('openFolder') }]),
     { whole: true, words: t('wholeTeam'), detail: t('wholeTeamDetail') },
   ]);
-  const amount = $derived({ count: file.keys, size: sizeWords(file.bytes) });
+  const amount = $derived({ count: file.keys, size: formatSize(file.bytes) });
 
-  const missed = $derived(missedWords(file.missed, (member) => app.nameOf(member)));
+  const missed = $derived(exportGapsText(file.missed, (member) => app.nameOf(member)));
 
   // An export that outlived the dialog would later open an unexpected save dialog.
   onDestroy(() => file.stop());

@@ -7,19 +7,19 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Progress from '../../ui/Progress.svelte';
-  import { sizeWords } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/size.ts';
   import { isSpreadsheet } from '../files/kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { FileImport } from './file-import.svelte.ts';
-  import { changesOf, linesWords } from '../../client/transfer-messages.ts';
+  import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
   const file = new FileImport(app.client);
-  const setAside = untrack(() => app.overlays.setAside);
+  const setAside = untrack(() => app.overlays.archive);
   if (setAside !== null) void file.check(setAside);
   let input = $state<HTMLInputElement>();
   const changes = $derived(file.report === null ? 0 : changesOf(file.report));
@@ -51,9 +51,9 @@
     return file.stage === 'done' ? t('importRepeatable') : undefined;
   });
   const progress = $derived.by(() => {
-    const lines = linesWords(file.report?.lines ?? 0);
+    const lines = formatLineCount(file.report?.lines ?? 0);
     const read =
-      setAside === null ? t('importRead', { lines, sent: sizeWords(file.sent), size: sizeWords(file.bytes) }) : lines;
+      setAside === null ? t('importRead', { lines, sent: formatSize(file.sent), size: formatSize(file.bytes) }) : lines;
     return file.stage === 'importing'
       ? `${read}\u00a0· ${t('importWritten', { count: file.report?.written ?? 0 })}`
       : read;
@@ -61,7 +61,7 @@
 
   onDestroy(() => file.stop());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
-  $effect(() => (file.stage === 'choose' ? app.overlays.giveWay() : undefined));
+  $effect(() => (file.stage === 'choose' ? app.overlays.allowFileDrop() : undefined));
 
   function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     const chosen = currentTarget.files?.[0];
@@ -105,7 +105,7 @@
     <p class="file" data-testid="import-name">
       <FileInput size={16} aria-hidden="true" /><span class="name">
         {visible(file.name)}
-      </span>{#if setAside === null}<span class="size">{sizeWords(file.bytes)}</span>{/if}
+      </span>{#if setAside === null}<span class="size">{formatSize(file.bytes)}</span>{/if}
     </p>
   {/if}
   {#if file.isRunning}

@@ -3,8 +3,8 @@
   import { CircleAlert } from '@lucide/svelte';
   import type { ImportReport } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { besideWords, faultWords } from '../../client/missed-words.ts';
-  import { figuresOf, linesWords } from '../../client/transfer-messages.ts';
+  import { notComparedText, failedLineText } from '../../client/offline-text.ts';
+  import { figuresOf, formatLineCount } from '../../client/transfer-text.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -15,15 +15,15 @@
   }
   let { id: reportId, report, stopped }: Props = $props();
   const figures = $derived(figuresOf(report));
-  const lines = $derived(linesWords(report.lines));
+  const lines = $derived(formatLineCount(report.lines));
   const app = getApp();
-  const beside = $derived(besideWords(report.away, (member) => app.nameOf(member)));
+  const beside = $derived(notComparedText(report.away, (member) => app.nameOf(member)));
 </script>
 
 <div class="report" data-testid="import-report" data-dry={report.dryRun}>
   <p class="lines">{stopped ? t('linesUntilStopped', { lines }) : lines}</p>
   <ul id={reportId}>
-    {#each figures as { id, count, words } (id)}
+    {#each figures as { id, count, label: words } (id)}
       <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
         <span class="count">{count.toLocaleString()}</span>
         <span class="words">
@@ -41,7 +41,7 @@
         {#each report.failed as { line, error } (line)}
           <li>
             <span class="number">{t('line', { line })}</span><span class="why">
-              {faultWords(error, (member) => app.nameOf(member))}
+              {failedLineText(error, (member) => app.nameOf(member))}
             </span>
           </li>
         {/each}

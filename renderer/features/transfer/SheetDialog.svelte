@@ -11,9 +11,9 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { GoingBack } from '../history/restore.svelte.ts';
+  import { FolderRestore } from '../history/restore.svelte.ts';
   import { SheetImport } from './sheet-import.svelte.ts';
-  import { keepLook } from '../table/folder-memory.ts';
+  import { saveViewSettings } from '../table/view-settings.ts';
   import SheetColumns from './SheetColumns.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
@@ -50,7 +50,7 @@
 
   onDestroy(() => sheet.stop());
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
-  $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.giveWay()));
+  $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.allowFileDrop()));
 
   function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     const chosen = currentTarget.files?.[0];
@@ -82,19 +82,19 @@
 
   /** Imports the file and opens its table. The dialog stays open only to report failures, warnings or skipped parts. */
   async function importNow(): Promise<void> {
-    if (sheet.folderFault !== null) return;
+    if (sheet.folderError !== null) return;
     const imported = await sheet.importNow();
     // A stopped import can be undone too.
     const undoable =
       imported.records.length === 0
         ? null
-        : GoingBack.imported(app.client, imported.folder, imported.name, imported.records);
-    if (undoable !== null) app.wentBack.add(undoable);
+        : FolderRestore.imported(app.client, imported.folder, imported.name, imported.records);
+    if (undoable !== null) app.restores.add(undoable);
     if (!imported.isWhole) return;
-    keepLook(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
-    app.overlays.sheetsTaken += 1;
+    saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
+    app.overlays.sheetImports += 1;
     app.router.go({ screen: 'keys', bucket: imported.folder });
-    app.overlays.arrivedIn = imported.folder;
+    app.overlays.importedInto = imported.folder;
     if (
       sheet.report === null ||
       sheet.report.failed > 0 ||
@@ -178,7 +178,7 @@
       <Field
         label={t('targetFolder')}
         bind:value={sheet.folder}
-        error={sheet.folderFault}
+        error={sheet.folderError}
         data-testid="sheet-folder"
         onfocus={({ currentTarget }) => currentTarget.select()}
         onchange={() => void sheet.checkAgain()}
@@ -211,7 +211,7 @@
           <input
             type="checkbox"
             checked={sheet.respelled}
-            onchange={({ currentTarget }) => void sheet.findRespelled(currentTarget.checked)}
+            onchange={({ currentTarget }) => void sheet.matchNormalized(currentTarget.checked)}
           />
           {t('matchNormalized')}
         </label>
@@ -263,7 +263,7 @@
           variant="primary"
           type="submit"
           form="sheet"
-          disabled={changes === 0 || sheet.folderFault !== null}
+          disabled={changes === 0 || sheet.folderError !== null}
           data-testid="sheet-import"
         >
           {t('import')}

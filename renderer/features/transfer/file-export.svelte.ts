@@ -4,7 +4,7 @@
  */
 import type { Api, ExportPart } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/save-file.ts';
-import { codeTrouble, exportName, notWritten, type Trouble } from '../../client/transfer-messages.ts';
+import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
@@ -35,7 +35,7 @@ export class FileExport {
   bytes = $state(0);
   /** The path of the saved file. Empty if the browser does not reveal it. */
   path = $state('');
-  trouble = $state.raw<Trouble | null>(null);
+  trouble = $state.raw<TransferError | null>(null);
   /** Data that may be missing from the file: newer writes on offline devices, and file contents. */
   missed = $state.raw<Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>>({});
 
@@ -92,7 +92,7 @@ export class FileExport {
     if (this.#file === null || this.stage === 'saving') return;
     [this.stage, this.trouble] = ['saving', null];
     const saved = await this.#ports.save(this.name, this.#file);
-    if (saved.outcome === 'failed') this.trouble = notWritten(saved.path);
+    if (saved.outcome === 'failed') this.trouble = fileWriteError(saved.path);
     if (saved.outcome === 'saved') this.path = saved.path;
     const isSomewhere = saved.outcome === 'given' || (this.trouble === null && this.path !== '');
     this.stage = isSomewhere ? 'done' : 'unsaved';
@@ -119,7 +119,7 @@ export class FileExport {
   }
 }
 
-function troubleOf(error: unknown): Trouble {
+function troubleOf(error: unknown): TransferError {
   if (!(error instanceof CallError)) return { title: t('failed'), text: messageOf(error) };
   switch (error.code) {
     case 'QUORUM_UNREACHABLE':
@@ -130,6 +130,6 @@ function troubleOf(error: unknown): Trouble {
     case 'NOT_FOUND':
       return { title: t('expiredTitle'), text: t('expiredText') };
     default:
-      return codeTrouble(error.code) ?? { title: t('failed'), text: messageOf(error) };
+      return transferErrorOf(error.code) ?? { title: t('failed'), text: messageOf(error) };
   }
 }

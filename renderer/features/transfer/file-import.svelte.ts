@@ -5,7 +5,7 @@
  */
 import type { Api, ImportPart, ImportReport, SetAsideStore } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
-import { hopeless, codeTrouble, type Trouble } from '../../client/transfer-messages.ts';
+import { fatalImportError, transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
@@ -26,7 +26,7 @@ export class FileImport {
   report = $state.raw<ImportReport | null>(null);
   /** The import also writes back records that were changed or deleted since the export. */
   bringsBack = $state(false);
-  trouble = $state.raw<Trouble | null>(null);
+  trouble = $state.raw<TransferError | null>(null);
 
   constructor(api: ImportApi) {
     this.#api = api;
@@ -106,7 +106,7 @@ export class FileImport {
 
   #take(part: ImportPart, isWhole: boolean): void {
     this.report = part.report;
-    this.trouble = hopeless(part.report, isWhole);
+    this.trouble = fatalImportError(part.report, isWhole);
   }
 
   async #piece(file: File, transferId: string): Promise<{ readonly bytes: string; readonly isLast: boolean }> {
@@ -122,7 +122,7 @@ export class FileImport {
   }
 }
 
-function troubleOf(error: unknown): Trouble {
-  const known = error instanceof CallError ? codeTrouble(error.code) : null;
+function troubleOf(error: unknown): TransferError {
+  const known = error instanceof CallError ? transferErrorOf(error.code) : null;
   return known ?? { title: t('failed'), text: messageOf(error) };
 }

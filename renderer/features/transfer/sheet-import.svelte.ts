@@ -8,14 +8,14 @@ import type {
   Params,
   RestoredKey,
   SheetColumnChoice,
-  SheetColumnSeen,
+  SheetColumnPreview,
   SheetPart,
   SheetReport,
 } from '../../../main/contract/index.ts';
 import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
-import { codeTrouble, type Trouble } from '../../client/transfer-messages.ts';
+import { transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
-import { nameFault } from '../../client/key-name.ts';
+import { validateName } from '../../client/key-name.ts';
 import { t } from './messages.ts';
 
 export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
@@ -68,16 +68,16 @@ export class SheetImport {
   charsets = $state.raw<readonly CharsetChoice[]>([]);
   /** The charset that the user chose. */
   charset = $state('');
-  columns = $state.raw<readonly SheetColumnSeen[]>([]);
+  columns = $state.raw<readonly SheetColumnPreview[]>([]);
   rows = $state(0);
   /** The number of rows that the current run has processed. */
   done = $state(0);
   /** The report of the latest run, or `null` until it finishes. */
   report = $state.raw<SheetReport | null>(null);
-  trouble = $state.raw<Trouble | null>(null);
+  trouble = $state.raw<TransferError | null>(null);
 
   readonly isChecking = $derived(this.stage === 'preview' && this.report === null && this.trouble === null);
-  readonly folderFault = $derived(nameFault('bucket', this.folder));
+  readonly folderError = $derived(validateName('bucket', this.folder));
 
   constructor(api: SheetApi, folder: string) {
     this.#api = api;
@@ -115,7 +115,7 @@ export class SheetImport {
 
   /** Repeats the dry run with the current choices. */
   async checkAgain(): Promise<void> {
-    if (this.folderFault === null) await this.#send('preview');
+    if (this.folderError === null) await this.#send('preview');
   }
 
   async choose(column: string, option: string): Promise<void> {
@@ -156,7 +156,7 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  async findRespelled(isOn: boolean): Promise<void> {
+  async matchNormalized(isOn: boolean): Promise<void> {
     this.respelled = isOn;
     await this.checkAgain();
   }
@@ -260,7 +260,7 @@ function choiceOf(name: string, option: string): SheetColumnChoice {
     : { name, kind: option };
 }
 
-function troubleOf(error: unknown): Trouble {
-  const known = error instanceof CallError ? codeTrouble(error.code) : null;
+function troubleOf(error: unknown): TransferError {
+  const known = error instanceof CallError ? transferErrorOf(error.code) : null;
   return known ?? { title: t('unusable'), text: messageOf(error) };
 }

@@ -1,4 +1,4 @@
-import { spell } from '../cell.ts';
+import { cellToText } from '../cell.ts';
 import type { ColumnKind } from '../kind.ts';
 import { t } from '../messages.ts';
 import { fitsField } from '../text-field.ts';
@@ -18,5 +18,5 @@ export const textKind: ColumnKind<'text'> = {
   filter: 'values',
   control: 'textarea',
   matchesCell: () => true,
-  fromCell: spell,
+  fromCell: cellToText,
 };

@@ -9,7 +9,7 @@ import type { MergeModel } from './merge-model.ts';
 import {
   answersOf,
   choiceSchema,
-  questionOf,
+  decisionFingerprint,
   stillAnswered,
   type Answer,
   type Choices,
@@ -50,7 +50,7 @@ const CHARS_MAX = 2_000_000;
 
 export function writeDraft(context: string, model: MergeModel, { choices, past }: Resolution): string {
   const answers = [...answersOf(model, choices)];
-  const questions = model.decisions.map((decision) => [decision.id, questionOf(decision)]);
+  const questions = model.decisions.map((decision) => [decision.id, decisionFingerprint(decision)]);
   const taken = answers.flatMap(([id, answer]) => (answer.taken === undefined ? [] : [[id, answer.taken]]));
   const draft = { context, choices: Object.entries(choices), questions, taken, past: past.map(Object.entries) };
   const whole = JSON.stringify(draft);
@@ -78,7 +78,7 @@ export function readDraft(text: string): Draft | undefined {
 /** Restores the whole draft if the read is unchanged, or else only the choices that still apply. */
 export function restore(draft: Draft, context: string, model: MergeModel): Restored {
   // An equal context is not enough: the decisions change when a base that was unreachable becomes available.
-  const now = new Map(model.decisions.map((decision) => [decision.id, questionOf(decision)]));
+  const now = new Map(model.decisions.map((decision) => [decision.id, decisionFingerprint(decision)]));
   if (draft.context === context && [...draft.questions].every(([id, question]) => now.get(id) === question)) {
     return { resolution: { choices: draft.choices, past: draft.past, typing: null }, lost: 0 };
   }

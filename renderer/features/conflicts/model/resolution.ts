@@ -83,7 +83,7 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
  * The choices that take one version everywhere. For a deleted version, that is only the choice to delete.
  * @param column -1 is the base.
  */
-export function allOf(model: MergeModel, column: number): Choices {
+export function choicesForColumn(model: MergeModel, column: number): Choices {
   const dot = model.columns[column]?.authors[0].dot;
   const isThere = ({ kind, base, cells }: Decision): boolean =>
     column < 0 ? base !== undefined : kind === 'existence' || cells[column]?.is !== 'deleted';
@@ -95,19 +95,19 @@ export function allOf(model: MergeModel, column: number): Choices {
 /** The text for editing a cell: the raw string if all variants are strings, or else JSON. */
 export function editText(decision: Decision, cell: Cell | undefined): string {
   if (cell?.is !== 'value') return '';
-  return isPlain(decision) && typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value, null, 2);
+  return isEditedAsText(decision) && typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value, null, 2);
 }
 
 /** Returns `undefined` if the text must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
   if (decision.kind === 'existence' || decision.kind === 'whole') return undefined;
-  if (isPlain(decision)) return cellOf(text);
+  if (isEditedAsText(decision)) return cellOf(text);
   const value = parseLossless(text);
   return value === undefined ? undefined : { is: 'value', value, text };
 }
 
 /** True if the value is edited as raw text rather than as JSON. */
-export function isPlain(decision: Decision): boolean {
+export function isEditedAsText(decision: Decision): boolean {
   if (decision.kind === 'text' || decision.kind === 'type') return true;
   const values = [decision.base, ...decision.cells].flatMap((cell) => (cell?.is === 'value' ? [cell.value] : []));
   return values.every((value) => typeof value === 'string');
@@ -130,7 +130,11 @@ export function answersOf(model: MergeModel, choices: Choices): ReadonlyMap<stri
     return [
       [
         decision.id,
-        { choice, question: questionOf(decision), ...(cell !== undefined && { taken: fingerprint(cellKey(cell)) }) },
+        {
+          choice,
+          question: decisionFingerprint(decision),
+          ...(cell !== undefined && { taken: fingerprint(cellKey(cell)) }),
+        },
       ] as const,
     ];
   });
@@ -146,7 +150,7 @@ export function carryOver(before: MergeModel, after: MergeModel, { choices }: Re
 export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: MergeModel): Resolution {
   const kept = after.decisions.flatMap((decision) => {
     const answer = answers.get(decision.id);
-    const choice = answer?.question === questionOf(decision) ? choiceOn(after, decision, answer) : undefined;
+    const choice = answer?.question === decisionFingerprint(decision) ? choiceOn(after, decision, answer) : undefined;
     return choice === undefined ? [] : [[decision.id, choice] as const];
   });
   return { choices: Object.fromEntries(kept), past: [], typing: null };
@@ -161,7 +165,7 @@ function choiceOn({ columns }: MergeModel, { cells }: Decision, { choice, taken 
 }
 
 /** Fingerprints a decision by its base, its distinct changed values and the offered sum. */
-export function questionOf({ base, cells, sum }: Decision): string {
+export function decisionFingerprint({ base, cells, sum }: Decision): string {
   const before = base === undefined ? null : cellKey(base);
   const changes = new Set(cells.map(cellKey).filter((key) => key !== before));
   return fingerprint(JSON.stringify([before, [...changes].sort(), sum ?? null]));

@@ -16,7 +16,7 @@
 import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../../main/contract/index.ts';
 import type { Plan, Value } from './outcome.ts';
 import { writersShort } from '../../../client/writer.ts';
-import { commonOf } from '../../../client/sibling.ts';
+import { commonAncestorOf } from '../../../client/sibling.ts';
 import type { Column } from './siblings.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { APART } from '../../../../p2p/write-id.ts';
@@ -96,7 +96,7 @@ export function undoOf(
   const distinct = new Map(read.siblings.map((sibling) => [contentOf(valueOf(sibling)), sibling]));
   const undo = { name, context, pending: [...distinct.values()], made: newKeys };
   if (distinct.size < 2) return undo;
-  const ground = commonOf(read);
+  const ground = commonAncestorOf(read);
   const own = new Set([...distinct.keys(), contentOf(value)]);
   return {
     ...undo,

@@ -1,17 +1,17 @@
 /** Builds the columns of a merge from a read, adding the authors of each column. */
 import type { FileInfo, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import {
-  alike,
+  groupEqual,
   columnOf,
   kindOf,
-  speltIn,
-  type Alike,
+  representativeOf,
+  type EqualVersions,
   type Column as Value,
   type MergeInput,
   type MergeKind,
 } from '../../../../main/shared/merge/versions.ts';
 import { writerOf, type Writer } from '../../../client/writer.ts';
-import { asText, commonOf } from '../../../client/sibling.ts';
+import { asText, commonAncestorOf } from '../../../client/sibling.ts';
 
 export interface Author extends Writer {
   readonly dot: string;
@@ -27,12 +27,12 @@ export interface Column extends Value {
 }
 
 export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>): MergeInput<Column> {
-  const common = commonOf(read);
+  const common = commonAncestorOf(read);
   const all = common === undefined ? read.siblings : [common, ...read.siblings];
   const kind = kindOf(all.map(asText));
   // If any version is binary, text versions are compared as bytes too.
   const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
-  const columns = alike(read.siblings.map(shown), kind).map((group) => shownColumn(group, kind, common));
+  const columns = groupEqual(read.siblings.map(shown), kind).map((group) => shownColumn(group, kind, common));
   return { kind, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };
 }
 
@@ -40,10 +40,10 @@ export function columnByDot(columns: readonly Column[], dot: string): number {
   return columns.findIndex((column) => column.authors.some((author) => author.dot === dot));
 }
 
-function shownColumn(group: Alike<Sibling>, kind: MergeKind, common?: Sibling): Column {
+function shownColumn(group: EqualVersions<Sibling>, kind: MergeKind, common?: Sibling): Column {
   const [first, ...others] = group;
   return {
-    ...columnOf(speltIn(group, common), kind),
+    ...columnOf(representativeOf(group, common), kind),
     authors: [authorOf(first), ...others.map(authorOf)],
     ...(first.file && { file: first.file }),
   };

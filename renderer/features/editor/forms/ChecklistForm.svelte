@@ -60,14 +60,14 @@
         { from: 0, to: 0 },
         lines.map((text) => ({ id: form.newId(), text, done: false })),
       ),
-      said: '',
+      announcement: '',
     });
     if (ahead.endsWith('\n')) write(null, 0);
   }
 
-  async function go({ source, focus, said }: Move): Promise<void> {
+  async function go({ source, focus, announcement: said }: Move): Promise<void> {
     form.edit('items', () => source);
-    form.said = said;
+    form.announcement = said;
     await tick();
     write(focus.key, focus.at);
   }
@@ -89,8 +89,8 @@
     const place = shown.indexOf(item);
     const wasDone = isDone(item);
     // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
-    form.choose(`done ${item.key}`, (source) => setItemDone(source, item.key, !wasDone));
-    form.said = t(wasDone ? 'undone' : 'done');
+    form.editAndSave(`done ${item.key}`, (source) => setItemDone(source, item.key, !wasDone));
+    form.announcement = t(wasDone ? 'undone' : 'done');
     await tick();
     if (shown.some(({ key }) => key === item.key)) return;
     const next = shown[Math.min(place, shown.length - 1)];
@@ -137,7 +137,7 @@
 
   function clearDone(): void {
     form.edit('items', removeDone);
-    form.said = t('itemsRemoved', { count: done });
+    form.announcement = t('itemsRemoved', { count: done });
     adder?.focus();
   }
 

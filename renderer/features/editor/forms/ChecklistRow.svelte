@@ -2,15 +2,15 @@
   import { GripVertical, X } from '@lucide/svelte';
   import { tick } from 'svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { inkOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/hue.ts';
   import { setItemText, type ChecklistItem } from '../../forms/checklist.ts';
-  import { enter, paste, placeWords, remove, shift, type Caret, type Move } from '../../forms/checklist-moves.ts';
-  import { besideOf } from '../../text/form-marks.ts';
+  import { enter, paste, positionText, remove, shift, type Caret, type Move } from '../../forms/checklist-moves.ts';
+  import { remoteValuesOf } from '../../text/form-marks.ts';
   import { pastedItems } from '../../forms/pasted.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
-  import { showing } from './showing.ts';
+  import { syncText } from './sync-text.ts';
   import RemoteInput from './RemoteInput.svelte';
   import { t } from './messages.ts';
 
@@ -62,7 +62,7 @@
     form.edit('items', () => moved);
     await tick();
     if (target instanceof HTMLElement) target.focus();
-    form.said = placeWords(items, item.key);
+    form.announcement = positionText(items, item.key);
   }
 
   /** Resets the checkbox, so that it changes only when the list does. */
@@ -137,13 +137,13 @@
 <li
   class={{
     done: isDone,
-    gone: isRemoved || mark?.isGone,
+    gone: isRemoved || mark?.isRemoved,
     over: isOver && carried !== item.key,
     carried: carried === item.key,
   }}
   data-item={item.key}
   data-testid="checklist-item"
-  style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+  style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
   onkeydown={onrowkey}
   ondragover={over}
   ondragleave={() => (isOver = false)}
@@ -180,7 +180,7 @@
     <textarea
       bind:this={field}
       rows="1"
-      {@attach showing(toField(hasFocus ? item.text : (mark?.text ?? item.text)))}
+      {@attach syncText(toField(hasFocus ? item.text : (mark?.text ?? item.text)))}
       class={{ theirs: !hasFocus && mark?.text !== undefined }}
       onfocus={() => (hasFocus = true)}
       onblur={() => (hasFocus = false)}
@@ -194,7 +194,7 @@
       }}
       onkeydown={onfieldkey}
       {onpaste}></textarea>
-    <RemoteInput {isRemoved} beside={besideOf(mark, mark?.text, hasFocus)} />
+    <RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.text, hasFocus)} />
   </div>
   {#if item.more.length > 0}
     <span class="more" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>

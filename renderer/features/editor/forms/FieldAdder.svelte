@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import { COLUMN_KINDS } from '../../../../main/shared/fields/kinds.ts';
-  import { addField, fieldNameFault, startOf, type FieldKind } from '../../../../main/shared/fields/record.ts';
+  import { addField, fieldNameError, initialValue, type FieldKind } from '../../../../main/shared/fields/record.ts';
   import type { Form } from '../form.svelte.ts';
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
   import { today } from '../../forms/today.ts';
@@ -27,7 +27,7 @@
   let field = $state<HTMLInputElement>();
   /** A checklist reserves the name `items`. */
   const taken = $derived(form.shape?.form === 'checklist' ? [...names, 'items'] : names);
-  const why = $derived(tried ? fieldNameFault(name, taken) : null);
+  const why = $derived(tried ? fieldNameError(name, taken) : null);
 
   onMount(() => {
     const ahead = isNext ? typedAhead.take(form.entry) : null;
@@ -38,10 +38,10 @@
   function add(event: SubmitEvent): void {
     event.preventDefault();
     tried = true;
-    if (fieldNameFault(name, taken) !== null) return field?.focus();
+    if (fieldNameError(name, taken) !== null) return field?.focus();
     const added = name;
-    form.turnField(added, kind, (source) => addField(source, added, startOf(kind, today())));
-    form.said = t('fieldAdded', { name: added });
+    form.changeKind(added, kind, (source) => addField(source, added, initialValue(kind, today())));
+    form.announcement = t('fieldAdded', { name: added });
     [name, tried] = ['', false];
     onAdded(added);
   }

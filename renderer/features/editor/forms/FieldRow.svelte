@@ -2,12 +2,12 @@
   /** One field of a record: its name, value, kind and remove button. */
   import { X } from '@lucide/svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { inkOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/hue.ts';
   import type { ShownField } from '../../forms/field-memory.ts';
   import { KINDS } from '../../../../main/shared/fields/kinds.ts';
   import {
     convert,
-    fieldNameFault,
+    fieldNameError,
     removeField,
     setField,
     type FieldKind,
@@ -39,37 +39,37 @@
   const namePlace = $derived(`name of ${field.key}`);
   // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
   const valuePlace = $derived(`value of ${field.key}`);
-  const heldName = $derived(form.heldAt(namePlace));
-  const heldValue = $derived(form.heldAt(valuePlace));
+  const heldName = $derived(form.invalidAt(namePlace));
+  const heldValue = $derived(form.invalidAt(valuePlace));
   const why = $derived(heldName?.why ?? heldValue?.why);
 
   function rename(typed: string): void {
-    const fault = typed === field.name ? null : fieldNameFault(typed, others);
-    if (fault !== null) return form.hold(namePlace, typed, fault, field.name);
-    form.release(namePlace);
+    const fault = typed === field.name ? null : fieldNameError(typed, others);
+    if (fault !== null) return form.setInvalid(namePlace, typed, fault, field.name);
+    form.clearInvalid(namePlace);
     form.renameField(namePlace, field.name, typed);
   }
 
   function remove(): void {
-    form.release(namePlace, valuePlace);
+    form.clearInvalid(namePlace, valuePlace);
     form.edit('fields', (source) => removeField(source, field.name));
-    form.said = t('fieldRemoved', { name: visible(field.name) });
+    form.announcement = t('fieldRemoved', { name: visible(field.name) });
     onRemoved();
   }
 
   function turnInto(kind: FieldKind): void {
     const written = convert(field, kind, today());
     if (written === undefined || isRemoved) return;
-    form.release(valuePlace);
+    form.clearInvalid(valuePlace);
     const { name } = field;
-    form.turnField(name, kind, (source) => setField(source, name, written));
+    form.changeKind(name, kind, (source) => setField(source, name, written));
     onKind();
   }
 </script>
 
 <div
-  class={['row', { wrong: why !== undefined, gone: isRemoved || mark?.isGone, others: people.length > 0 }]}
-  style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+  class={['row', { wrong: why !== undefined, gone: isRemoved || mark?.isRemoved, others: people.length > 0 }]}
+  style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
   role="group"
   aria-label={visible(field.name)}
   data-field={field.name}

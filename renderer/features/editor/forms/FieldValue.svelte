@@ -1,20 +1,20 @@
 <script lang="ts">
   import { CalendarDays } from '@lucide/svelte';
   import type { ShownField } from '../../forms/field-memory.ts';
-  import { faultWords, parseSource } from '../../../../main/shared/merge/json-source.ts';
+  import { formatJsonError, parseSource } from '../../../../main/shared/merge/json-source.ts';
   import { kindNamed } from '../../../../main/shared/fields/kinds.ts';
   import { parseInput, setField, textOf } from '../../../../main/shared/fields/record.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
-  import { keepAllBeside } from '../../files/attach.ts';
+  import { attachAll } from '../../files/attach.ts';
   import { notify } from '../../../ui/notices.ts';
-  import { pasteOwnCells } from '../../../ui/block.ts';
-  import { besideOf } from '../../text/form-marks.ts';
+  import { pasteOwnCells } from '../../../ui/clipboard-cells.ts';
+  import { remoteValuesOf } from '../../text/form-marks.ts';
   import FieldPicture from '../../files/FieldPicture.svelte';
 
-  import { showing } from './showing.ts';
+  import { syncText } from './sync-text.ts';
   import RemoteInput from './RemoteInput.svelte';
   import { getUploads } from '../../files/uploads.svelte.ts';
   import { t } from './messages.ts';
@@ -35,7 +35,7 @@
   let calendar = $state<HTMLInputElement>();
   const kind = $derived(kindNamed(field.shown));
   const isNumeric = $derived(kind.filter === 'numbers');
-  const held = $derived(form.heldAt(place));
+  const held = $derived(form.invalidAt(place));
   let hasFocus = $state(false);
   const mark = $derived(form.marks.fields.get(field.name));
   /** The field with teammates' unsaved input applied. */
@@ -55,7 +55,7 @@
 
   function write(written: string): void {
     const { name } = field;
-    form.release(place);
+    form.clearInvalid(place);
     form.edit(place, (source) => setField(source, name, written), true);
   }
 
@@ -64,19 +64,19 @@
     const { name } = field;
     const wanted = String(event.currentTarget.checked);
     event.currentTarget.checked = now.written === 'true';
-    form.choose(place, (source) => setField(source, name, wanted));
+    form.editAndSave(place, (source) => setField(source, name, wanted));
   }
 
   function writeLine(typed: string): void {
     const parsed = parseInput(field.shown, typed);
     if ('written' in parsed) write(parsed.written);
-    else form.hold(place, typed, parsed.fault, field.name);
+    else form.setInvalid(place, typed, parsed.fault, field.name);
   }
 
   function writeJson(typed: string): void {
     const parsed = parseSource(typed);
     if ('root' in parsed) write(fromField(typed, field.written).trim());
-    else form.hold(place, typed, faultWords(typed, parsed.fault), field.name);
+    else form.setInvalid(place, typed, formatJsonError(typed, parsed.fault), field.name);
   }
 
   /** Stores pasted or dropped files next to the record, and inserts a link to each at the caret. */
@@ -91,7 +91,7 @@
     event.preventDefault();
     const input = event.currentTarget;
     const { entry } = form;
-    void keepAllBeside({ client: app.client, uploads, notify }, entry, files, (markdown) => {
+    void attachAll({ client: app.client, uploads, notify }, entry, files, (markdown) => {
       if (!input.isConnected || form.entry !== entry || readOnly) return false;
       // Reads the caret now, because the user may have kept typing during the upload.
       const before = input.value.slice(0, input.selectionEnd);
@@ -106,7 +106,7 @@
   <textarea
     {...common}
     rows="1"
-    {@attach showing(toField(remoteText ?? field.text))}
+    {@attach syncText(toField(remoteText ?? field.text))}
     readonly={readOnly}
     oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
     onpaste={(event) => attachFiles(event, event.clipboardData)}
@@ -121,7 +121,7 @@
       type="text"
       inputmode={isNumeric ? 'decimal' : undefined}
       placeholder={kind.placeholder}
-      {@attach showing(held?.typed ?? remoteText ?? textOf(field))}
+      {@attach syncText(held?.typed ?? remoteText ?? textOf(field))}
       readonly={readOnly}
       oninput={(event) => writeLine(event.currentTarget.value)}
       onpaste={isNumeric ? pasteOwnCells : undefined}
@@ -167,11 +167,11 @@
     rows="1"
     class={['json', common.class]}
     spellcheck="false"
-    {@attach showing(held?.typed ?? toField(remoteText ?? field.written))}
+    {@attach syncText(held?.typed ?? toField(remoteText ?? field.written))}
     readonly={readOnly}
     oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
 {/if}
-<RemoteInput {isRemoved} beside={besideOf(mark, mark?.field && textOf(mark.field), hasFocus)} />
+<RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.field && textOf(mark.field), hasFocus)} />
 
 <style>
   textarea,

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import type { FormPlace } from '../../forms/places.ts';
   import type { Form } from '../form.svelte.ts';
-  import { turningOf } from '../../../ui/turning.ts';
+  import { undoCommandOf } from '../../../ui/undo-command.ts';
   import BlankForm from './BlankForm.svelte';
   import ChecklistForm from './ChecklistForm.svelte';
   import RecordForm from './RecordForm.svelte';
@@ -30,16 +30,16 @@
     const caret =
       focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
     cursor = place === undefined || !document.hasFocus() ? null : { place, caret };
-    form.writeIn(place ?? null);
+    form.setFocus(place ?? null);
   }
 
-  $effect(() => form.stand(cursor));
+  $effect(() => form.publishCursor(cursor));
   /** An edit may have renamed or removed the focused field. */
   $effect(() => {
     void form.entry.text;
     trackFocus();
   });
-  $effect(() => () => form.stand(null));
+  $effect(() => () => form.publishCursor(null));
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented) return;
@@ -49,14 +49,14 @@
   }
 
   function command(event: KeyboardEvent): boolean {
-    if (event.key.toLowerCase() !== 's' || form.entry.heldBack === null) return handleUndo(event);
+    if (event.key.toLowerCase() !== 's' || form.entry.invalidReason === null) return handleUndo(event);
     area?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
     return true;
   }
 
   /** Handles undo and redo for the whole form. An input's native undo would cover only that input. */
   function handleUndo(event: KeyboardEvent | InputEvent): boolean {
-    const direction = turningOf(event);
+    const direction = undoCommandOf(event);
     // The name of a new field is not in the form's history yet, so native undo applies.
     const isDraft =
       event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
@@ -95,7 +95,7 @@
   {onkeydown}
   {onbeforeinput}
   onfocusin={trackFocus}
-  onfocusout={() => (form.pause(), setTimeout(trackFocus))}
+  onfocusout={() => (form.endUndoStep(), setTimeout(trackFocus))}
 >
   <div class="page">
     {#if form.shape?.form === 'checklist'}
@@ -106,7 +106,7 @@
       <BlankForm {form} />
     {/if}
   </div>
-  <p class="visually-hidden" aria-live="polite" data-testid="form-said">{form.said}</p>
+  <p class="visually-hidden" aria-live="polite" data-testid="form-said">{form.announcement}</p>
 </div>
 
 <style>

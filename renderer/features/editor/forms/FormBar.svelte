@@ -16,7 +16,7 @@
   const name = $props.id();
   const isChecklist = $derived(form.shape?.form === 'checklist');
   const why = $derived.by(() => {
-    if (form.entry.heldBack !== null) return t('invalidInput');
+    if (form.entry.invalidReason !== null) return t('invalidInput');
     if (form.shape?.form !== 'none') return '';
     if (form.shape.is === 'unfit') return form.shape.why;
     return form.shape.is === 'fault' ? t('invalidJson') : '';
@@ -59,7 +59,7 @@
     </label>
   </fieldset>
   <Kbd keys={['Mod', 'E']} />
-  <p class={{ held: form.entry.heldBack !== null }} role="status" data-testid="form-why">{why}</p>
+  <p class={{ held: form.entry.invalidReason !== null }} role="status" data-testid="form-why">{why}</p>
   {#if form.view === 'source'}<ContentTypeSelect entry={form.entry} />{/if}
 </div>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { inkOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/hue.ts';
   import { textOf, type RecordField } from '../../../../main/shared/fields/record.ts';
 
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
@@ -49,7 +49,7 @@
   });
 
   $effect(() => {
-    for (const { field, typed } of form.takeUp(shown))
+    for (const { field, typed } of form.restoreInvalid(shown))
       notify('info', t('inputLost', { input: visibleText(typed), name: visible(field) }));
   });
 
@@ -89,7 +89,7 @@
     {/each}
   </div>
   {#each added as { field, people } (field.name)}
-    <p class="added" style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} data-testid="their-field">
+    <p class="added" style:--ink={people[0] === undefined ? undefined : colorOf(people[0])} data-testid="their-field">
       <span class="who"><PeopleHere names={people} /></span>
       <span class="name">{visible(field.name)}</span>
       <span class="theirs">{visibleText(textOf(field))}</span>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows teammates' input next to a field that the user is editing too, so that neither overwrites the other. */
-  import { inkOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/hue.ts';
   import { writerShort } from '../../../client/writer.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import type { PlaceMark } from '../../text/form-marks.ts';
@@ -19,7 +19,7 @@
 {#if isRemoved}<p class="removed" role="status" data-testid="removed-here">{t('removedByOther')}</p>{/if}
 {#each beside as { member, text } (member)}
   {@const name = writerShort(app.writerOf(member))}
-  <p style:--ink={inkOf(name)} data-testid="their-words"><span>{name}</span> {visibleText(text)}</p>
+  <p style:--ink={colorOf(name)} data-testid="their-words"><span>{name}</span> {visibleText(text)}</p>
 {/each}
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A read-only item that a teammate is adding and has not saved yet. */
   import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { inkOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/hue.ts';
   import type { ChecklistItem } from '../../forms/checklist.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -16,7 +16,7 @@
   const people = $derived(app.othersAmong(form.marks.items.get(item.key)?.here ?? []));
 </script>
 
-<li style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} data-testid="their-item">
+<li style:--ink={people[0] === undefined ? undefined : colorOf(people[0])} data-testid="their-item">
   <span class="item-people"><PeopleHere names={people} /></span>
   <span class={['box', { done: item.done }]} aria-hidden="true"></span>
   <span class="text theirs">{visibleText(item.text)}</span>

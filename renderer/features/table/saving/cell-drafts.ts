@@ -1,7 +1,7 @@
 /** The stored format of a table's unsaved cells. */
 import { hasStrings, type DraftFormat } from '../../editor/drafts.ts';
 import { rowOf } from '../rows.ts';
-import { writtenIn, type FieldChange } from '../save-field.ts';
+import { writtenIn, type FieldChange } from './save-field.ts';
 
 interface CellDraft {
   readonly key: string;

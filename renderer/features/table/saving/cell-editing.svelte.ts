@@ -3,14 +3,14 @@
  * Changes are shown immediately; a change that fails is kept and reported until it is saved.
  */
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
-import { cellKind, fitsCell, readCell, typedOf } from '../cell-edit.ts';
+import { cellKind, fitsCell, parseCell, editorText } from '../cell-edit.ts';
 import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
-import { kindIn } from '../columns.ts';
-import { changesOf, filledDown, type CellAim, type Changes } from '../many-cells.ts';
-import type { Meant } from '../pasted-values.ts';
+import { columnKind } from '../columns.ts';
+import { planChanges, filledDown, type CellTarget, type Changes } from '../bulk-edit.ts';
+import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from '../rows.ts';
-import { writtenIn, type FieldChange } from '../save-field.ts';
-import type { CellMark } from './cell-mark.svelte.ts';
+import { writtenIn, type FieldChange } from './save-field.ts';
+import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, type CellPorts } from './cell-writes.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -18,22 +18,22 @@ import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 import { t } from './messages.ts';
 
-export type Told = StepResult<Step>;
+export type StepNotice = StepResult<Step>;
 
 type StepMessage = 'cellsUndone' | 'cellsRedone';
 type Step = CellStep | RecordStep;
 
 export interface Pasted {
-  readonly aims: readonly CellAim[];
+  readonly aims: readonly CellTarget[];
   /** The number of cells that fall outside the table or on the name column. */
   readonly beyond: number;
 }
 
-export type Begun = 'editing' | 'elsewhere' | 'in-conflict';
+export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict';
 
 interface EditingPorts extends CellPorts {
   /** Reports the cells that a retry skipped because others had changed them. */
-  readonly onRetried?: (notice: Told) => void;
+  readonly onRetried?: (notice: StepNotice) => void;
 }
 
 const UNDO_MAX = 200;
@@ -42,7 +42,7 @@ const NAMED_MAX = 5;
 
 export class CellEditing {
   readonly #table: RecordTable;
-  readonly #mark: CellMark;
+  readonly #selection: CellSelection;
   readonly #writes: CellWrites;
   readonly #onRetried: EditingPorts['onRetried'];
   /** The edited cell as it was when editing began. The selection may have moved by the time it is saved. */
@@ -51,56 +51,56 @@ export class CellEditing {
   /** The redo stack. */
   #undone = $state.raw<readonly Step[]>([]);
   /** The running undos and redos of cells. Undoing or redoing whole records waits for them. */
-  #turningCells: Promise<unknown> = Promise.resolve();
+  #cellUndos: Promise<unknown> = Promise.resolve();
   /** The running undo or redo of whole records. The next undo or redo waits for it. */
-  #turningRecords: Promise<void> | null = null;
+  #recordUndo: Promise<void> | null = null;
   /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
-  #open = $state.raw<readonly CellStep[]>([]);
+  #pending = $state.raw<readonly CellStep[]>([]);
 
   /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
-  fault = $state<string | null>(null);
+  validationError = $state<string | null>(null);
   /** Steps with cells that could not be saved. */
-  readonly unsaved = $derived(this.#open.filter(({ failed }) => failed > 0));
+  readonly unsaved = $derived(this.#pending.filter(({ failed }) => failed > 0));
   /** The number of cells that could not be saved. */
   readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
   readonly isSettled = $derived(
-    this.typed === null && this.#open.every(({ isRunning, failed }) => !isRunning && failed === 0),
+    this.typed === null && this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
   /** The bulk change that is being written. */
-  readonly underWay = $derived(this.#open.find((step) => step.isRunning && step.size > 1) ?? null);
+  readonly runningBulkStep = $derived(this.#pending.find((step) => step.isRunning && step.size > 1) ?? null);
 
-  constructor(table: RecordTable, mark: CellMark, ports: EditingPorts) {
+  constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
     this.#table = table;
-    this.#mark = mark;
+    this.#selection = mark;
     this.#writes = new CellWrites(ports, table.bucket);
     this.#onRetried = ports.onRetried;
   }
 
   /** The number of selected cells, excluding the name column. */
-  get chosenCells(): number {
-    const { top, bottom } = this.#mark.chosen;
+  get selectedCells(): number {
+    const { top, bottom } = this.#selection.area;
     return (bottom - top + 1) * this.#columns.length;
   }
 
   /** Opens the cell editor. @param typed Replaces the cell's current text. */
-  begin(typed?: string): Begun {
+  begin(typed?: string): BeginResult {
     // Invalid input in the open cell must not be discarded by opening another cell.
     if (!this.commit()) return 'editing';
-    const { row } = this.#mark;
+    const { row } = this.#selection;
     const column = this.#column;
     const field = row?.fields.get(column);
     if (row?.inConflict === true) return 'in-conflict';
     if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field)) return 'elsewhere';
     this.#cell = { seen: row, column };
     this.#table.hold(row.key);
-    this.typed = typed ?? typedOf(field);
-    this.fault = null;
+    this.typed = typed ?? editorText(field);
+    this.validationError = null;
     return 'editing';
   }
 
   /** The edited record with the typed value applied, or `null` if the cell editor is closed. */
-  get inCell(): EditedCell | null {
+  get editedCell(): EditedCell | null {
     if (this.typed === null || this.#cell === undefined) return null;
     const { seen: row, column } = this.#cell;
     const input = this.#input;
@@ -113,11 +113,11 @@ export class CellEditing {
   }
 
   get isChanged(): boolean {
-    return this.typed !== null && this.typed !== typedOf(this.#cell?.seen.fields.get(this.#cell.column));
+    return this.typed !== null && this.typed !== editorText(this.#cell?.seen.fields.get(this.#cell.column));
   }
 
   cancel(): void {
-    [this.typed, this.fault, this.#cell] = [null, null, undefined];
+    [this.typed, this.validationError, this.#cell] = [null, null, undefined];
     this.#table.release();
   }
 
@@ -127,7 +127,7 @@ export class CellEditing {
     if (cell === undefined || this.typed === null) return true;
     const input = this.#input;
     if (input !== undefined && 'fault' in input) {
-      this.fault = input.fault;
+      this.validationError = input.fault;
       return false;
     }
     this.cancel();
@@ -139,16 +139,16 @@ export class CellEditing {
    * Writes the input to all selected cells. @returns `null` if it is invalid for any of them; the editor then stays
    * open.
    */
-  commitToAll(): Promise<Told | null> | null {
+  commitToAll(): Promise<StepNotice | null> | null {
     const { typed } = this;
     if (typed === null) return Promise.resolve(null);
     const edited = this.#cell;
     // Compare with the record as it was when editing began: the editor hides later remote changes to its cell.
-    const aims = this.#aimsWith(typed).map((aim) =>
+    const aims = this.#targetsWith(typed).map((aim) =>
       aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim,
     );
-    const { changes, leftOut, fault } = changesOf(aims);
-    this.fault = fault;
+    const { changes, leftOut, fault } = planChanges(aims);
+    this.validationError = fault;
     if (fault !== null) return null;
     this.cancel();
     return this.changeMany({
@@ -160,12 +160,12 @@ export class CellEditing {
   }
 
   /** Flips the active boolean cell, and sets the other selected boolean cells to the same value. */
-  toggle(): Promise<Told | null> {
-    const { row } = this.#mark;
+  toggle(): Promise<StepNotice | null> {
+    const { row } = this.#selection;
     const field = row?.fields.get(this.#column);
     if (row === undefined || row.inConflict || !isToggle(field)) return Promise.resolve(null);
     const written = field?.written === 'true' ? 'false' : 'true';
-    const flags = this.#aimsWith('').filter(
+    const flags = this.#targetsWith('').filter(
       (aim) => aim.row?.inConflict === false && isToggle(aim.row.fields.get(aim.column)),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
@@ -174,13 +174,13 @@ export class CellEditing {
     return this.changeMany({ changes, leftOut: 0 });
   }
 
-  clear(): Promise<Told | null> {
-    return this.changeMany(changesOf(this.#aimsWith('')));
+  clear(): Promise<StepNotice | null> {
+    return this.changeMany(planChanges(this.#targetsWith('')));
   }
 
   /** Copies the first selected row into the rows below. A single row copies the row above it. */
-  fillDown(): Promise<Told | null> {
-    const { top, bottom } = this.#mark.chosen;
+  fillDown(): Promise<StepNotice | null> {
+    const { top, bottom } = this.#selection.area;
     const rows = this.#table.shown.slice(top === bottom ? Math.max(0, top - 1) : top, bottom + 1);
     return this.changeMany(filledDown(rows, this.#columns));
   }
@@ -189,17 +189,17 @@ export class CellEditing {
    * Maps a pasted block to cells, starting at the top left of the selection. If the selection is a multiple of the
    * block's size, the block is repeated to fill it.
    */
-  pasted(block: readonly (readonly string[])[], meant: Meant = (cell) => cell): Pasted {
-    const { top, bottom, left, right } = this.#mark.chosen;
+  pasted(block: readonly (readonly string[])[], meant: PasteConverter = (cell) => cell): Pasted {
+    const { top, bottom, left, right } = this.#selection.area;
     const width = Math.max(1, ...block.map((row) => row.length));
     const [chosenRows, chosenColumns] = [bottom - top + 1, right - left + 1];
     const isFilling = chosenRows % block.length === 0 && chosenColumns % width === 0;
     const [rows, columns] = isFilling ? [chosenRows, chosenColumns] : [block.length, width];
-    const aims: CellAim[] = [];
+    const aims: CellTarget[] = [];
     let beyond = 0;
     for (let along = 0; along < columns; along += 1) {
       const column = this.#table.columns[left + along]?.name;
-      const kind = column === undefined ? 'text' : kindIn(this.#table.rows, column);
+      const kind = column === undefined ? 'text' : columnKind(this.#table.rows, column);
       for (let down = 0; down < rows; down += 1) {
         const typed = block[down % block.length]?.[along % width];
         const row = this.#table.shown[top + down];
@@ -215,7 +215,7 @@ export class CellEditing {
   }
 
   /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */
-  changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<Told | null> {
+  changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<StepNotice | null> {
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
     else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
@@ -227,11 +227,11 @@ export class CellEditing {
   }
 
   /** @returns `null` if the step was undone before it finished. */
-  async run(step: CellStep, leftOut = 0): Promise<Told | null> {
+  async run(step: CellStep, leftOut = 0): Promise<StepNotice | null> {
     if (step.size > 0) this.#remember(step);
     if (!(await step.run())) return null;
     if (step.saved === 0 && step.failed === 0) this.#done = this.#done.filter((one) => one !== step);
-    const skipped = leftOut + step.left.length;
+    const skipped = leftOut + step.skipped.length;
     const changed = t('cellsChanged', { count: step.saved });
     const text = skipped === 0 ? changed : `${changed} ${t('cellsSkipped', { count: skipped })}`;
     return { tone: skipped === 0 && step.failed === 0 ? 'success' : 'info', text, ...(step.saved > 0 && { step }) };
@@ -244,32 +244,32 @@ export class CellEditing {
   }
 
   /** @returns a notice, or `null` if the cell itself shows the result. */
-  async undo(): Promise<Told | null> {
-    while (this.#turningRecords !== null) await this.#turningRecords;
-    const last = this.#done.findLast((step) => !(step instanceof CellStep && step.isPassed));
-    return last === undefined ? { tone: 'info', text: t('nothingToUndo') } : await this.takeBack(last);
+  async undo(): Promise<StepNotice | null> {
+    while (this.#recordUndo !== null) await this.#recordUndo;
+    const last = this.#done.findLast((step) => !(step instanceof CellStep && step.isSuperseded));
+    return last === undefined ? { tone: 'info', text: t('nothingToUndo') } : await this.undoStep(last);
   }
 
   /** Undoes a step at any position in the undo stack. */
-  async takeBack(step: Step): Promise<Told | null> {
-    while (this.#turningRecords !== null) await this.#turningRecords;
+  async undoStep(step: Step): Promise<StepNotice | null> {
+    while (this.#recordUndo !== null) await this.#recordUndo;
     if (!this.#done.includes(step)) return null;
     this.#done = this.#done.filter((one) => one !== step);
     this.#undone = [...this.#undone, step];
     return step instanceof CellStep
-      ? this.#turnCells(step, step.undo(), 'cellsUndone')
-      : this.#turnRecords(() => step.undo());
+      ? this.#awaitCellUndo(step, step.undo(), 'cellsUndone')
+      : this.#queueRecordUndo(() => step.undo());
   }
 
-  async redo(): Promise<Told | null> {
-    while (this.#turningRecords !== null) await this.#turningRecords;
+  async redo(): Promise<StepNotice | null> {
+    while (this.#recordUndo !== null) await this.#recordUndo;
     const last = this.#undone.at(-1);
     if (last === undefined) return { tone: 'info', text: t('nothingToRedo') };
     this.#undone = this.#undone.slice(0, -1);
     this.#done = [...this.#done, last];
     return last instanceof CellStep
-      ? this.#turnCells(last, last.run(), 'cellsRedone')
-      : this.#turnRecords(() => last.redo());
+      ? this.#awaitCellUndo(last, last.run(), 'cellsRedone')
+      : this.#queueRecordUndo(() => last.redo());
   }
 
   /**
@@ -277,39 +277,42 @@ export class CellEditing {
    * subscribes an effect without building the list, which may be long.
    */
   get unsavedChanges(): (isClosing: boolean) => readonly FieldChange[] {
-    const steps = this.#open.filter(({ isRunning, failed }) => isRunning || failed > 0);
-    return (isClosing) => [...steps.flatMap(({ owed }) => owed), ...(isClosing ? this.#typedNow() : [])];
+    const steps = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
+    return (isClosing) => [
+      ...steps.flatMap(({ unsavedChanges }) => unsavedChanges),
+      ...(isClosing ? this.#openCellChange() : []),
+    ];
   }
 
   /** Applies the changes that a closed window could not save. Invalid input is put back into its cell editor. */
-  async resume(changes: readonly FieldChange[]): Promise<Told | null> {
+  async resume(changes: readonly FieldChange[]): Promise<StepNotice | null> {
     const step = this.stepOf(changes.filter(({ typed }) => typed === undefined));
     const lost = changes
-      .filter((change) => change.typed !== undefined && !this.#beginAgain(change))
+      .filter((change) => change.typed !== undefined && !this.#reopen(change))
       .map(notRestoredSentence);
     const notice = step.size === 0 ? null : await this.run(step);
     const sentences = [
       ...(step.saved === 0 ? [] : [t('draftsSaved', { count: step.saved })]),
-      ...(notice === null ? [] : skippedSentences(step.left)),
+      ...(notice === null ? [] : skippedSentences(step.skipped)),
       ...lost,
     ];
     return sentences.length === 0 ? null : { tone: 'info', ...notice, text: sentences.join(' ') };
   }
 
   /** Retries failed cells. Cells that others have changed meanwhile are skipped and reported. */
-  tryAgain(): void {
-    void Promise.all(this.unsaved.map((step) => step.tryAgain())).then((left) => {
+  retry(): void {
+    void Promise.all(this.unsaved.map((step) => step.retry())).then((left) => {
       const [text] = skippedSentences(left.flat());
       if (text !== undefined) this.#onRetried?.({ tone: 'info', text });
     });
   }
 
   /** Reopens a cell with its invalid input. @returns false if the cell is not shown or another cell is being edited. */
-  #beginAgain({ seen, column, typed }: FieldChange): boolean {
+  #reopen({ seen, column, typed }: FieldChange): boolean {
     const index = this.#table.shown.findIndex(({ key }) => key === seen.key);
     const at = this.#table.columns.findIndex(({ name }) => name === column);
     if (index < 0 || at < 0 || this.typed !== null) return false;
-    this.#mark.set(index, at);
+    this.#selection.set(index, at);
     if (this.begin(typed) !== 'editing') return false;
     // Shows the validation error immediately.
     this.commit();
@@ -317,7 +320,7 @@ export class CellEditing {
   }
 
   /** The change in the open cell editor. Invalid input is kept as typed. */
-  #typedNow(): readonly FieldChange[] {
+  #openCellChange(): readonly FieldChange[] {
     const [cell, input] = [this.#cell, this.#input];
     if (cell === undefined || input === undefined) return [];
     const invalid = { written: writtenIn(cell.seen, cell.column), typed: this.typed ?? '' };
@@ -325,41 +328,41 @@ export class CellEditing {
   }
 
   /** The parsed text of the cell editor; `undefined` if it is closed or unchanged. */
-  get #input(): ReturnType<typeof readCell> | undefined {
+  get #input(): ReturnType<typeof parseCell> | undefined {
     if (this.typed === null || this.#cell === undefined || !this.isChanged) return undefined;
     const { seen, column } = this.#cell;
-    return readCell(this.typed, seen.fields.get(column), kindIn(this.#table.rows, column));
+    return parseCell(this.typed, seen.fields.get(column), columnKind(this.#table.rows, column));
   }
 
-  async #turnCells(step: CellStep, turning: Promise<boolean>, message: StepMessage): Promise<Told | null> {
-    this.#follow(step);
-    this.#turningCells = Promise.all([this.#turningCells, turning]);
+  async #awaitCellUndo(step: CellStep, turning: Promise<boolean>, message: StepMessage): Promise<StepNotice | null> {
+    this.#track(step);
+    this.#cellUndos = Promise.all([this.#cellUndos, turning]);
     return (await turning) ? noticeOf(step, message) : null;
   }
 
-  async #turnRecords(turn: () => Promise<Told | null>): Promise<Told | null> {
-    const turning = this.#turningCells.then(turn);
-    const isOver = (): void => void (this.#turningRecords = null);
-    this.#turningRecords = turning.then(isOver, isOver);
+  async #queueRecordUndo(turn: () => Promise<StepNotice | null>): Promise<StepNotice | null> {
+    const turning = this.#cellUndos.then(turn);
+    const isOver = (): void => void (this.#recordUndo = null);
+    this.#recordUndo = turning.then(isOver, isOver);
     return turning;
   }
 
   get #column(): string {
-    return this.#table.columns[this.#mark.column]?.name ?? NAME_COLUMN;
+    return this.#table.columns[this.#selection.column]?.name ?? NAME_COLUMN;
   }
 
   /** The selected columns, excluding the name column. */
   get #columns(): readonly string[] {
-    const { left, right } = this.#mark.chosen;
+    const { left, right } = this.#selection.area;
     return this.#table.columns.slice(left, right + 1).flatMap(({ name }) => (name === NAME_COLUMN ? [] : [name]));
   }
 
   /** Targets every selected cell with the same text. */
-  #aimsWith(typed: string): readonly CellAim[] {
-    const { top, bottom } = this.#mark.chosen;
+  #targetsWith(typed: string): readonly CellTarget[] {
+    const { top, bottom } = this.#selection.area;
     const rows = this.#table.shown.slice(Math.max(0, top), bottom + 1);
     return this.#columns.flatMap((column) => {
-      const kind = kindIn(this.#table.rows, column);
+      const kind = columnKind(this.#table.rows, column);
       return rows.map((row) => ({ row, column, kind, typed }));
     });
   }
@@ -371,23 +374,23 @@ export class CellEditing {
   }
 
   #remember(step: CellStep): void {
-    for (const one of this.#open) step.takeOver(one);
+    for (const one of this.#pending) step.takeOver(one);
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_MAX);
-    this.#follow(step);
+    this.#track(step);
   }
 
-  #follow(step: CellStep): void {
-    this.#open = [...this.#open.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
+  #track(step: CellStep): void {
+    this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
   }
 }
 
 /** Returns `null` for a single cell that shows the result itself. */
-function noticeOf({ size, saved, left, failed }: CellStep, message: StepMessage): Told | null {
-  if (size === 1) return left.length === 0 ? null : { tone: 'info', text: t('cellChangedSince') };
+function noticeOf({ size, saved, skipped, failed }: CellStep, message: StepMessage): StepNotice | null {
+  if (size === 1) return skipped.length === 0 ? null : { tone: 'info', text: t('cellChangedSince') };
   const text = t(message, { count: saved });
-  if (left.length === 0) return { tone: failed === 0 ? 'success' : 'info', text };
-  return { tone: 'info', text: `${text} ${t('cellsNotReverted', { count: left.length })}` };
+  if (skipped.length === 0) return { tone: failed === 0 ? 'success' : 'info', text };
+  return { tone: 'info', text: `${text} ${t('cellsNotReverted', { count: skipped.length })}` };
 }
 
 /** @param keys The record of each skipped cell. @returns one sentence, or none. */

@@ -4,10 +4,10 @@
  *
  *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
  */
-import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from '../save-field.ts';
+import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from './save-field.ts';
 import type { CellWrites } from './cell-writes.ts';
 import { isCode, messageOf } from '../../../client/client.ts';
-import type { LaidCell, RecordTable } from '../record-table.svelte.ts';
+import type { UnsavedCell, RecordTable } from '../record-table.svelte.ts';
 
 export type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
 
@@ -17,40 +17,40 @@ interface Cell {
   readonly before: string | undefined;
   earlier?: { readonly cell: Cell; readonly isBack: boolean };
   /** Whether the change is saved and not undone. */
-  isThere: boolean;
+  isApplied: boolean;
   /** Whether a later step changes the same cell. */
-  isPassed: boolean;
+  isSuperseded: boolean;
 }
 
 /** A cell with the value that the table shows until the write completes. */
 interface Changing {
   readonly cell: Cell;
-  readonly laid: LaidCell;
+  readonly laid: UnsavedCell;
 }
 
 interface Pass {
-  readonly isBack: boolean;
+  readonly isUndo: boolean;
   /** False for an undo or redo, which skips even a typed cell if someone else has changed it since. */
   readonly isFirst: boolean;
   isStopped: boolean;
   /** The cells that are neither saved nor skipped. */
-  readonly owed: Set<Cell>;
+  readonly pending: Set<Cell>;
   /**
    * The cells that failed, and the keys of those that were skipped. Both are mutable, because a step may have thousands
    * of cells.
    */
   readonly unsaved: Cell[];
-  readonly left: string[];
+  readonly skipped: string[];
   /** An error that would also fail all remaining cells. */
-  fault?: Error;
+  deviceError?: Error;
 }
 
 /** Errors that affect the whole device rather than one record. */
-const FOR_ALL = ['ENGINE_UNREACHABLE', 'STORE_READ_ONLY'] as const;
+const DEVICE_ERRORS = ['ENGINE_UNREACHABLE', 'STORE_READ_ONLY'] as const;
 
 export class CellStep {
   readonly #writes: CellWrites;
-  readonly #table: Pick<RecordTable, 'lay' | 'settle'>;
+  readonly #table: Pick<RecordTable, 'showUnsaved' | 'settle'>;
   readonly #cells: readonly Cell[];
   #pass: Pass = newPass(false, true);
 
@@ -59,19 +59,19 @@ export class CellStep {
   done = $state(0);
   saved = $state(0);
   /** The keys of records that were skipped because someone else changed the field. */
-  left = $state.raw<readonly string[]>([]);
+  skipped = $state.raw<readonly string[]>([]);
   /** The number of cells that could not be saved. They are shown as changed and can be retried. */
   failed = $state(0);
   /** The message of the last failure. */
-  trouble = $state<string | null>(null);
+  error = $state<string | null>(null);
 
-  constructor(table: Pick<RecordTable, 'lay' | 'settle'>, writes: CellWrites, changes: readonly FieldChange[]) {
+  constructor(table: Pick<RecordTable, 'showUnsaved' | 'settle'>, writes: CellWrites, changes: readonly FieldChange[]) {
     [this.#table, this.#writes] = [table, writes];
     this.#cells = changes.map((change) => ({
       change,
       before: writtenIn(change.seen, change.column),
-      isThere: false,
-      isPassed: false,
+      isApplied: false,
+      isSuperseded: false,
     }));
   }
 
@@ -85,33 +85,35 @@ export class CellStep {
 
   /** @returns false if an undo or redo superseded this pass. */
   run(): Promise<boolean> {
-    return this.#go(newPass(false, this.phase === 'review'), this.#cells);
+    return this.#runPass(newPass(false, this.phase === 'review'), this.#cells);
   }
 
   undo(): Promise<boolean> {
-    return this.#go(newPass(true, false), this.#cells);
+    return this.#runPass(newPass(true, false), this.#cells);
   }
 
   /**
    * Retries the failed cells. Does nothing while a pass is running, because a superseded pass forgets its failures.
    * @returns the keys of skipped records.
    */
-  async tryAgain(): Promise<readonly string[]> {
+  async retry(): Promise<readonly string[]> {
     if (this.isRunning) return [];
-    return (await this.#go(newPass(this.#pass.isBack, this.#pass.isFirst), this.#pass.unsaved)) ? this.left : [];
+    return (await this.#runPass(newPass(this.#pass.isUndo, this.#pass.isFirst), this.#pass.unsaved))
+      ? this.skipped
+      : [];
   }
 
   /** Whether no cell was ever saved and later steps have changed them all. */
-  get isPassed(): boolean {
-    return !this.isRunning && this.#cells.every(({ isPassed, isThere }) => isPassed && !isThere);
+  get isSuperseded(): boolean {
+    return !this.isRunning && this.#cells.every(({ isSuperseded, isApplied }) => isSuperseded && !isApplied);
   }
 
   /** The unsaved cells, as changes that another window can apply. */
-  get owed(): readonly FieldChange[] {
-    const { isBack, isFirst, owed } = this.#pass;
-    return [...owed].map((cell) => {
+  get unsavedChanges(): readonly FieldChange[] {
+    const { isUndo, isFirst, pending } = this.#pass;
+    return [...pending].map((cell) => {
       const { seen, column, written } = cell.change;
-      if (isBack) return { seen: withFields(seen, new Map([[column, written]])), column, written: savedBefore(cell) };
+      if (isUndo) return { seen: withFields(seen, new Map([[column, written]])), column, written: savedBefore(cell) };
       if (isFirst && cell.change.isTyped === true) return cell.change;
       return { seen: withFields(seen, new Map([[column, savedBefore(cell)]])), column, written, isTyped: false };
     });
@@ -121,20 +123,20 @@ export class CellStep {
    * Takes over the unsaved cells of an earlier step that this step changes again, so that only this step writes them.
    */
   takeOver(earlier: CellStep): void {
-    const { isBack, owed } = earlier.#pass;
-    const open = new Map([...owed].map((cell) => [placeOf(cell), cell]));
+    const { isUndo, pending } = earlier.#pass;
+    const open = new Map([...pending].map((cell) => [placeOf(cell), cell]));
     for (const own of this.#cells) {
       const cell = open.get(placeOf(own));
       if (cell === undefined) continue;
-      own.earlier = { cell, isBack };
-      cell.isPassed = true;
+      own.earlier = { cell, isBack: isUndo };
+      cell.isSuperseded = true;
     }
-    if (!earlier.isRunning) earlier.#giveWay();
+    if (!earlier.isRunning) earlier.#dropSuperseded();
   }
 
-  #giveWay(): void {
-    const unsaved = this.#pass.unsaved.filter(({ isPassed }) => !isPassed);
-    this.#pass = { ...this.#pass, unsaved, owed: new Set(unsaved) };
+  #dropSuperseded(): void {
+    const unsaved = this.#pass.unsaved.filter(({ isSuperseded }) => !isSuperseded);
+    this.#pass = { ...this.#pass, unsaved, pending: new Set(unsaved) };
     this.failed = unsaved.length;
   }
 
@@ -144,19 +146,19 @@ export class CellStep {
   }
 
   /** Enqueues all records synchronously, so that any later edit of one of them is written after this step. */
-  async #go(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
+  async #runPass(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
     this.#pass = pass;
-    for (const cell of cells) pass.owed.add(cell);
-    [this.phase, this.done, this.saved, this.left, this.failed, this.trouble] = [
-      pass.isBack ? 'undoing' : 'running',
+    for (const cell of cells) pass.pending.add(cell);
+    [this.phase, this.done, this.saved, this.skipped, this.failed, this.error] = [
+      pass.isUndo ? 'undoing' : 'running',
       0,
       0,
       [],
       0,
       null,
     ];
-    const changing = cells.map((cell) => ({ cell, laid: laidOf(cell, pass.isBack) }));
-    this.#table.lay(
+    const changing = cells.map((cell) => ({ cell, laid: laidOf(cell, pass.isUndo) }));
+    this.#table.showUnsaved(
       changing.map(({ laid }) => laid),
       pass.isFirst ? cells.find(({ change }) => change.isTyped)?.change.seen : undefined,
     );
@@ -168,7 +170,7 @@ export class CellStep {
     }
     await Promise.all([...byRecord].map(([key, inRecord]) => this.#saveRecord(pass, key, inRecord)));
     if (pass !== this.#pass) return false;
-    [this.phase, this.left] = [pass.isBack ? 'undone' : 'done', pass.left];
+    [this.phase, this.skipped] = [pass.isUndo ? 'undone' : 'done', pass.skipped];
     return true;
   }
 
@@ -181,7 +183,7 @@ export class CellStep {
         ? []
         : [
             this.#save(pass, others, (wanted) =>
-              this.#writes.swap(key, () => wanted().map(({ cell }) => swapOf(cell, pass.isBack))),
+              this.#writes.swap(key, () => wanted().map(({ cell }) => swapOf(cell, pass.isUndo))),
             ),
           ]),
     ]);
@@ -198,35 +200,35 @@ export class CellStep {
     let failure: unknown;
     try {
       saved = await write(() => {
-        wanted = pass.isStopped ? [] : cells.filter(({ cell }) => cell.isThere === pass.isBack);
-        if (wanted.length > 0 && pass.fault !== undefined) throw pass.fault;
+        wanted = pass.isStopped ? [] : cells.filter(({ cell }) => cell.isApplied === pass.isUndo);
+        if (wanted.length > 0 && pass.deviceError !== undefined) throw pass.deviceError;
         return wanted;
       });
     } catch (error) {
       failure = error;
     }
     const isNow = pass === this.#pass;
-    const unsaved = isNow && failure !== undefined ? wanted.filter(({ cell }) => !cell.isPassed) : [];
-    if (unsaved.length > 0) this.#keep(pass, unsaved, failure);
+    const unsaved = isNow && failure !== undefined ? wanted.filter(({ cell }) => !cell.isSuperseded) : [];
+    if (unsaved.length > 0) this.#markFailed(pass, unsaved, failure);
     for (const one of cells) {
       if (unsaved.includes(one)) continue;
       const { cell, laid } = one;
       const row = saved?.columns.includes(laid.column) === true ? saved.row : undefined;
       this.#table.settle(laid, row);
-      pass.owed.delete(cell);
-      if (row !== undefined) cell.isThere = !pass.isBack;
+      pass.pending.delete(cell);
+      if (row !== undefined) cell.isApplied = !pass.isUndo;
       if (!isNow || !wanted.includes(one)) continue;
       this.done += 1;
       if (row !== undefined) this.saved += 1;
-      else if (failure === undefined) pass.left.push(laid.key);
+      else if (failure === undefined) pass.skipped.push(laid.key);
     }
   }
 
   /** Marks cells as failed. The table keeps showing their new values. */
-  #keep(pass: Pass, unsaved: readonly Changing[], failure: unknown): void {
-    if (failure instanceof Error && FOR_ALL.some((code) => isCode(failure, code))) pass.fault = failure;
+  #markFailed(pass: Pass, unsaved: readonly Changing[], failure: unknown): void {
+    if (failure instanceof Error && DEVICE_ERRORS.some((code) => isCode(failure, code))) pass.deviceError = failure;
     for (const { cell } of unsaved) pass.unsaved.push(cell);
-    [this.failed, this.trouble, this.done] = [pass.unsaved.length, messageOf(failure), this.done + unsaved.length];
+    [this.failed, this.error, this.done] = [pass.unsaved.length, messageOf(failure), this.done + unsaved.length];
   }
 }
 
@@ -234,30 +236,32 @@ function placeOf({ change: { seen, column } }: Cell): string {
   return JSON.stringify([seen.key, column]);
 }
 
-function laidOf(cell: Cell, isBack: boolean): LaidCell {
+function laidOf(cell: Cell, isBack: boolean): UnsavedCell {
   const { seen, column, written } = cell.change;
   return { key: seen.key, column, written: isBack ? savedBefore(cell) : written };
 }
 
 function newPass(isBack: boolean, isFirst: boolean): Pass {
-  return { isBack, isFirst, isStopped: false, owed: new Set(), unsaved: [], left: [] };
+  return { isUndo: isBack, isFirst, isStopped: false, pending: new Set(), unsaved: [], skipped: [] };
 }
 
 function swapOf(cell: Cell, isBack: boolean): FieldSwap {
   const { column, written } = cell.change;
-  return isBack ? { column, from: [written], to: savedBefore(cell) } : { column, from: mayStand(cell), to: written };
+  return isBack
+    ? { column, from: [written], to: savedBefore(cell) }
+    : { column, from: possibleValues(cell), to: written };
 }
 
 /** The value that an undo restores. It is never an unsaved value. */
 function savedBefore(cell: Cell): string | undefined {
-  return mayStand(cell).at(-1);
+  return possibleValues(cell).at(-1);
 }
 
 /**
  * The values that the field may hold before this change. An earlier step that failed may have been saved, if only its
  * reply was lost.
  */
-function mayStand({ before, earlier }: Cell): readonly (string | undefined)[] {
-  if (earlier === undefined || earlier.cell.isThere !== earlier.isBack) return [before];
-  return [before, ...(earlier.isBack ? [earlier.cell.change.written] : mayStand(earlier.cell))];
+function possibleValues({ before, earlier }: Cell): readonly (string | undefined)[] {
+  if (earlier === undefined || earlier.cell.isApplied !== earlier.isBack) return [before];
+  return [before, ...(earlier.isBack ? [earlier.cell.change.written] : possibleValues(earlier.cell))];
 }

@@ -2,7 +2,7 @@
 import type { OpenText } from '../../../context/moves.svelte.ts';
 import { SaveQueue } from '../../editor/saving.svelte.ts';
 import type { TableRow } from '../rows.ts';
-import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from '../save-field.ts';
+import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from './save-field.ts';
 
 export interface CellPorts extends FieldPorts {
   /** Makes a move or deletion of the record wait for its write. @returns a function that releases the record. */

@@ -1,23 +1,23 @@
 /** Creates records from a table. They get the fields of the last rows and are saved immediately. */
 import type { KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
-import { fieldsIn, recordLike } from '../../forms/neighbours.ts';
+import { fieldsIn, recordTemplate } from '../../forms/record-template.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { readCell } from '../cell-edit.ts';
-import { kindIn } from '../columns.ts';
+import { parseCell } from '../cell-edit.ts';
+import { columnKind } from '../columns.ts';
 import { rowOf, type TableRow } from '../rows.ts';
-import { writtenIn } from '../save-field.ts';
+import { writtenIn } from './save-field.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
 import { eachLimit } from '../../../../main/shared/each-limit.ts';
-import { nameFault } from '../../../client/key-name.ts';
+import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { deleteOrHere } from '../../../client/writing.ts';
+import { deleteWithFallback } from '../../../client/writing.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 import { t } from './messages.ts';
 
 const NEIGHBOURS = 20;
-const AT_ONCE = 8;
+const CONCURRENCY = 8;
 
 export interface NewRecordPorts {
   readonly read: (name: KeyName) => Promise<ReadResult>;
@@ -27,7 +27,7 @@ export interface NewRecordPorts {
 export interface Added {
   readonly rows: readonly TableRow[];
   /** An error message for each record that failed. */
-  readonly faults: readonly string[];
+  readonly errors: readonly string[];
 }
 
 /**
@@ -39,11 +39,11 @@ export async function addRecords(
   block: readonly (readonly string[])[],
 ): Promise<Added> {
   const [rows, faults]: [TableRow[], string[]] = [[], []];
-  const like = recordLike(table.rows.slice(-NEIGHBOURS));
+  const like = recordTemplate(table.rows.slice(-NEIGHBOURS));
   const begun = new Set<string>();
   await eachLimit(
     block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
-    AT_ONCE,
+    CONCURRENCY,
     async ([name = '', ...cells]) => {
       const key = name.trim().normalize('NFC');
       // Two concurrent writes with the same name would become siblings.
@@ -55,8 +55,8 @@ export async function addRecords(
       );
     },
   );
-  table.take(rows);
-  return { rows, faults };
+  table.showSaved(rows);
+  return { rows, errors: faults };
 }
 
 async function addRecord(
@@ -64,7 +64,7 @@ async function addRecord(
   bucket: string,
   { key, text }: { readonly key: string; readonly text: string },
 ): Promise<TableRow> {
-  const fault = nameFault('key', key);
+  const fault = validateName('key', key);
   if (fault !== null) throw new Error(fault);
   const { siblings, context } = await read({ bucket, key });
   if (siblings.some(({ deleted }) => !deleted)) throw new Error(t('nameTaken', { record: visible(key) }));
@@ -82,7 +82,7 @@ async function addRecord(
 }
 
 /** The undo step for records that were created together. */
-export class BegunRecords implements RecordStep {
+export class CreatedRecords implements RecordStep {
   readonly #ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> };
   readonly #table: RecordTable;
   /** The records that the last undo removed or the last redo created. */
@@ -99,48 +99,52 @@ export class BegunRecords implements RecordStep {
   /** Deletes the records, except those whose fields differ from their initial values. */
   async undo(): Promise<StepResult | null> {
     const asked = this.#rows.map(({ key }) => key);
-    const { rows, faults } = await takeOutRecords(this.#ports.client, this.#table.bucket, this.#rows);
+    const { rows, errors } = await deleteRecords(this.#ports.client, this.#table.bucket, this.#rows);
     this.#rows = rows;
     await this.#table.refresh(asked).catch(() => undefined);
-    return toldOf(faults);
+    return noticeOf(errors);
   }
 
   async redo(): Promise<StepResult | null> {
     const [rows, faults]: [TableRow[], string[]] = [[], []];
-    await eachLimit(this.#rows, AT_ONCE, async ({ key, text = '{}' }) => {
+    await eachLimit(this.#rows, CONCURRENCY, async ({ key, text = '{}' }) => {
       await addRecord(this.#ports, this.#table.bucket, { key, text }).then(
         (row) => rows.push(row),
         (error: unknown) => faults.push(messageOf(error)),
       );
     });
     this.#rows = rows;
-    this.#table.take(rows);
-    return toldOf(faults);
+    this.#table.showSaved(rows);
+    return noticeOf(faults);
   }
 }
 
-function toldOf([first]: readonly string[]): StepResult | null {
+function noticeOf([first]: readonly string[]): StepResult | null {
   return first === undefined ? null : { tone: 'info', text: first };
 }
 
 /** @returns the deleted records, and an error message for each one that stays. */
-async function takeOutRecords(
+async function deleteRecords(
   client: Pick<Client, 'get' | 'delete'>,
   bucket: string,
   rows: readonly TableRow[],
 ): Promise<Added> {
   const [gone, faults]: [TableRow[], string[]] = [[], []];
-  await eachLimit(rows, AT_ONCE, async (row) => {
-    await takeOut(client, bucket, row).then(
+  await eachLimit(rows, CONCURRENCY, async (row) => {
+    await deleteIfUnchanged(client, bucket, row).then(
       (isOut) => isOut && gone.push(row),
       (error: unknown) => faults.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),
     );
   });
-  return { rows: gone, faults };
+  return { rows: gone, errors: faults };
 }
 
 /** @returns false if the record was already deleted. */
-async function takeOut(client: Pick<Client, 'get' | 'delete'>, bucket: string, row: TableRow): Promise<boolean> {
+async function deleteIfUnchanged(
+  client: Pick<Client, 'get' | 'delete'>,
+  bucket: string,
+  row: TableRow,
+): Promise<boolean> {
   const name = { bucket, key: row.key };
   const { siblings, context } = await readKey(client, name);
   if (siblings.every(({ deleted }) => deleted)) return false;
@@ -148,7 +152,7 @@ async function takeOut(client: Pick<Client, 'get' | 'delete'>, bucket: string, r
     ({ value }) => value !== null && isSame(row, rowOf({ key: row.key, text: value, context, siblings: 1 })),
   );
   if (!isAsBegun) throw new Error(t('reasonChangedSince'));
-  await deleteOrHere(client, { ...name, context });
+  await deleteWithFallback(client, { ...name, context });
   return true;
 }
 
@@ -182,7 +186,7 @@ function filled(
     ),
   ];
   return typed.reduce((text, [column, cell]) => {
-    const read = readCell(cell, undefined, kindIn(rows, column));
+    const read = parseCell(cell, undefined, columnKind(rows, column));
     return withField(text, column, 'fault' in read ? JSON.stringify(cell) : read.written);
   }, record);
 }

@@ -17,16 +17,16 @@ export class NewRowState {
   #isNaming = false;
 
   name = $state('');
-  fault = $state<string | null>(null);
+  error = $state<string | null>(null);
   /** Pasted rows that are wider than the table and await confirmation. */
-  asked = $state.raw<{ readonly block: Block; readonly beyond: number } | null>(null);
+  toConfirm = $state.raw<{ readonly block: Block; readonly beyond: number } | null>(null);
 
   constructor(ports: NewRowPorts) {
     this.#ports = ports;
   }
 
   /** Creates a record with the typed name. A repeated Enter is ignored. */
-  async begin(): Promise<void> {
+  async create(): Promise<void> {
     const { name } = this;
     if (this.#isNaming || name.trim() === '') return;
     this.#isNaming = true;
@@ -39,29 +39,33 @@ export class NewRowState {
   async paste(block: Block): Promise<void> {
     const beyond = this.#ports.beyond(block);
     if (beyond === 0) await this.#add(block);
-    else this.asked = { block: [...(this.asked?.block ?? []), ...block], beyond: (this.asked?.beyond ?? 0) + beyond };
+    else
+      this.toConfirm = {
+        block: [...(this.toConfirm?.block ?? []), ...block],
+        beyond: (this.toConfirm?.beyond ?? 0) + beyond,
+      };
   }
 
   /** Adds the pending rows without their surplus cells. */
   async accept(): Promise<void> {
-    const { asked } = this;
-    this.asked = null;
-    if (asked !== null) await this.#add(asked.block);
+    const { toConfirm } = this;
+    this.toConfirm = null;
+    if (toConfirm !== null) await this.#add(toConfirm.block);
   }
 
   cancel(): void {
-    [this.name, this.fault, this.asked] = ['', null, null];
+    [this.name, this.error, this.toConfirm] = ['', null, null];
   }
 
   /** Queues a block behind those that are still being added. */
   async #add(block: Block): Promise<string | null> {
-    if (this.#waiting === 0) this.fault = null;
+    if (this.#waiting === 0) this.error = null;
     this.#waiting += 1;
     const added = this.#last.then(() => this.#ports.add(block)).catch(messageOf);
     this.#last = added.then(() => undefined);
     const fault = await added;
     this.#waiting -= 1;
-    if (fault !== null) this.fault = this.fault === null ? fault : `${this.fault} ${fault}`;
+    if (fault !== null) this.error = this.error === null ? fault : `${this.error} ${fault}`;
     return fault;
   }
 }

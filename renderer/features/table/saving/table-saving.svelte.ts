@@ -39,7 +39,7 @@ export class TableSaving {
       saving,
       failed,
       dirty: isTyped,
-      isOwed: false,
+      needsSave: false,
       isNew: false,
       copies: this.#last?.copies ?? null,
       copiesWanted: this.#last?.wanted ?? this.#app.copiesByDefault,

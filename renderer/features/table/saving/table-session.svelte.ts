@@ -8,21 +8,21 @@ import { newWriteId } from '../../../../main/shared/write-id.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { DraftSlot } from '../../editor/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../../editor/drafts.ts';
-import type { FolderLook } from '../folder-memory.ts';
+import type { ViewSettings } from '../view-settings.ts';
 import { RecordTable } from '../record-table.svelte.ts';
-import type { FieldChange } from '../save-field.ts';
+import type { FieldChange } from './save-field.ts';
 import { CELLS_FORMAT } from './cell-drafts.ts';
-import { CellEditing, type Told } from './cell-editing.svelte.ts';
-import { CellMark } from './cell-mark.svelte.ts';
+import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
+import { CellSelection } from './cell-selection.svelte.ts';
 import { t } from './messages.ts';
 import { TableSaving } from './table-saving.svelte.ts';
 
-export interface TableOpening {
-  readonly look: FolderLook;
+export interface SessionOptions {
+  readonly look: ViewSettings;
   /** Reports unsaved cells after the user has left the table. */
-  readonly tell: (text: string, saveAgain: () => void) => void;
+  readonly onUnsaved: (text: string, saveAgain: () => void) => void;
   /** Reports the result of changes that were saved late: by a retry, or from a closed window's draft. */
-  readonly tellLater: (notice: Told, undo: (() => void) | null) => void;
+  readonly onLateResult: (notice: StepNotice, undo: (() => void) | null) => void;
   readonly page: Pick<Window, 'addEventListener' | 'removeEventListener'> & { readonly localStorage: DraftStorage };
 }
 
@@ -38,15 +38,15 @@ export function backgroundSessions(app: App): Map<string, TableSession> {
 
 export class TableSession {
   readonly table: RecordTable;
-  readonly mark: CellMark;
+  readonly selection: CellSelection;
   readonly saving: TableSaving;
   readonly editing: CellEditing;
   readonly #drafts: DraftSlot<readonly FieldChange[]>;
-  readonly #report: (notice: Told | null) => void;
+  readonly #report: (notice: StepNotice | null) => void;
   #isInBackground = $state(false);
 
   /** Resumes the folder's background session, or starts a new one. */
-  static open(app: App, bucket: string, options: TableOpening): TableSession {
+  static open(app: App, bucket: string, options: SessionOptions): TableSession {
     let session = backgroundSessions(app).get(bucket);
     backgroundSessions(app).delete(bucket);
     if (session === undefined) {
@@ -59,29 +59,34 @@ export class TableSession {
     return session;
   }
 
-  private constructor(app: App, bucket: string, { look, tell, tellLater, page }: TableOpening, destroy: () => void) {
+  private constructor(
+    app: App,
+    bucket: string,
+    { look, onUnsaved, onLateResult, page }: SessionOptions,
+    destroy: () => void,
+  ) {
     const table = (this.table = new RecordTable(app, bucket, look));
-    this.mark = new CellMark(table);
+    this.selection = new CellSelection(table);
     this.saving = new TableSaving(app);
     this.#report = (notice) => {
       const step = notice?.step;
-      if (notice !== null) tellLater(notice, step === undefined ? null : () => void editing.takeBack(step));
+      if (notice !== null) onLateResult(notice, step === undefined ? null : () => void editing.undoStep(step));
     };
-    const editing = (this.editing = new CellEditing(table, this.mark, {
+    const editing = (this.editing = new CellEditing(table, this.selection, {
       patch: (params) => this.saving.patch(params),
       hold: (text) => app.moves.hold(text),
       onRetried: this.#report,
     }));
     const drafts = (this.#drafts = new DraftSlot({
       storage: page.localStorage,
-      life: app.life,
+      life: app.presence,
       format: CELLS_FORMAT,
       prefix: cellsPrefix(app.status?.team?.teamId ?? '', bucket),
       suffix: newWriteId(),
     }));
     const onPageHide = (): void => drafts.flush(orNull(editing.unsavedChanges(true)));
     page.addEventListener('pagehide', onPageHide);
-    const unsubscribe = app.onReconnect(() => editing.tryAgain());
+    const unsubscribe = app.onReconnect(() => editing.retry());
 
     const isLoaded = $derived(!table.loading && table.error === null);
     let isRestored = false;
@@ -99,9 +104,9 @@ export class TableSession {
     $effect(() => {
       if (!hasFailed) return;
       untrack(() => {
-        const reason = editing.unsaved[0]?.trouble ?? '';
-        tell(t('unsavedInFolder', { folder: visible(bucket), count: editing.failed, reason }), () =>
-          editing.tryAgain(),
+        const reason = editing.unsaved[0]?.error ?? '';
+        onUnsaved(t('unsavedInFolder', { folder: visible(bucket), count: editing.failed, reason }), () =>
+          editing.retry(),
         );
       });
     });

@@ -48,7 +48,7 @@ export class TableTyping {
   }
 
   /** Call whenever the text in the cell editor changes. */
-  tell(cell: EditedCell): void {
+  update(cell: EditedCell): void {
     const { row } = cell;
     if (this.#cell !== null && this.#cell.row.key !== row.key) this.#withdraw(this.#cell.row.key);
     if (row.text !== undefined && row.text !== this.#saved[0]?.text) {

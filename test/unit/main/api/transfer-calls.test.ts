@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'node:test';
 import type { ImportPart } from '../../../../main/contract/index.ts';
-import { FORGOTTEN_AFTER_MS, WINDOW_TRANSFERS_MAX } from '../../../../main/engine/open-transfers.ts';
+import { IDLE_TIMEOUT_MS, WINDOW_TRANSFERS_MAX } from '../../../../main/engine/open-transfers.ts';
 import { transferCalls, type TransferCalls } from './transfer-calls.ts';
 import { keyLine } from '../../../../main/backup/backup-line.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
@@ -157,6 +157,6 @@ test('WN-30 concurrent transfers are limited, and idle ones expire', async (t) =
   for (let count = 0; count < WINDOW_TRANSFERS_MAX; count += 1) await start();
   await assert.rejects(start(), { code: 'OVERLOADED' });
   await assert.rejects(async () => calls.startExport({}), { code: 'OVERLOADED' });
-  t.mock.timers.tick(FORGOTTEN_AFTER_MS);
+  t.mock.timers.tick(IDLE_TIMEOUT_MS);
   await start();
 });

@@ -14,7 +14,7 @@ import { COMMAND_HELP, helpOf } from '../../../../main/cli/help.ts';
 import { OPTIONS } from '../../../../main/cli/options.ts';
 import { show, showName, table } from '../../../../main/cli/table.ts';
 import { visible } from '../../../../main/shared/visible.ts';
-import { CLI, run, withMember } from './pretended-member.ts';
+import { CLI, run, withMember } from './fake-member.ts';
 
 /** Larger than the value limit and the socket's buffers. */
 const BYTES = 16 * 1024 * 1024;

@@ -4,7 +4,7 @@ import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
-import { run, withMember } from './pretended-member.ts';
+import { run, withMember } from './fake-member.ts';
 
 const sibling = (dot: string, value: string, more: object = {}) => ({
   value,

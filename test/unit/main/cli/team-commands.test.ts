@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { run, withMember } from './pretended-member.ts';
+import { run, withMember } from './fake-member.ts';
 
 test('CL-192 each list says how many partitions it lacks', async () => {
   await withMember(

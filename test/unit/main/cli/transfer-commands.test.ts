@@ -4,7 +4,7 @@ import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { run, withMember } from './pretended-member.ts';
+import { run, withMember } from './fake-member.ts';
 
 const line = (bucket: string, key: string): string => `${JSON.stringify({ bucket, key, value: 'Monday' })}\n`;
 

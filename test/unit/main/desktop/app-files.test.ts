@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appFileOf, isAppUrl, isHomeUrl, isOutsideUrl } from '../../../../main/desktop/app-files.ts';
+import { appFileOf, isAppUrl, isHomeUrl, isExternalUrl } from '../../../../main/desktop/app-files.ts';
 
 test('the root is the page, and files have their type', () => {
   assert.deepEqual(appFileOf('app://ringleaf/'), { path: 'index.html', contentType: 'text/html; charset=utf-8' });
@@ -55,7 +55,7 @@ test('only the main page, at any route, counts as home', () => {
 
 test('DM-19 only web and mail URLs are opened externally', () => {
   for (const url of ['https://example.org/a', 'http://127.0.0.1:8080', 'mailto:ada@example.org'])
-    assert.equal(isOutsideUrl(url), true, url);
+    assert.equal(isExternalUrl(url), true, url);
   for (const url of [
     'file:///etc/passwd',
     'app://ringleaf/',
@@ -65,5 +65,5 @@ test('DM-19 only web and mail URLs are opened externally', () => {
     'x',
     `https://${'a'.repeat(5_000)}`,
   ])
-    assert.equal(isOutsideUrl(url), false, url.slice(0, 40));
+    assert.equal(isExternalUrl(url), false, url.slice(0, 40));
 });

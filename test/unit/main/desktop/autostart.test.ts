@@ -10,7 +10,7 @@ import {
   setAutostart,
   windowsArgument,
 } from '../../../../main/desktop/autostart.ts';
-import { argsAnew, launchOf } from '../../../../main/desktop/launch.ts';
+import { relaunchArgs, launchOf } from '../../../../main/desktop/launch.ts';
 
 test('DM-8 the folder is that of the XDG specification', () => {
   assert.equal(autostartDir({}, '/home/ada'), '/home/ada/.config/autostart');
@@ -83,6 +83,6 @@ test('DM-8 a start at login is hidden, on any data folder', () => {
 
 test('DM-24 a relaunch is visible and gets only the new link', () => {
   const first = ['app', '--data-dir', '/d', '--hidden', 'ringleaf://join/old'];
-  assert.deepEqual(argsAnew(first, null), ['app', '--data-dir', '/d']);
-  assert.deepEqual(argsAnew(first, { invite: 'new' }), ['app', '--data-dir', '/d', 'ringleaf://join/new']);
+  assert.deepEqual(relaunchArgs(first, null), ['app', '--data-dir', '/d']);
+  assert.deepEqual(relaunchArgs(first, { invite: 'new' }), ['app', '--data-dir', '/d', 'ringleaf://join/new']);
 });

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
-import { KeychainAtParent } from '../../../../main/device/keychain-at-parent.ts';
-import { keychainAnswerOf, keychainAskOf } from '../../../../main/device/keychain-messages.ts';
+import { KeychainProxy } from '../../../../main/device/keychain-proxy.ts';
+import { parseKeychainResponse, parseKeychainRequest } from '../../../../main/device/keychain-messages.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
 
 /** Connects the member's keychain proxy to the system keychain, as in the two real processes. */
-function started(storage: SafeStorage, platform = 'linux'): KeychainAtParent {
+function started(storage: SafeStorage, platform = 'linux'): KeychainProxy {
   const system = new SystemKeychain(platform, storage);
-  const member: KeychainAtParent = new KeychainAtParent((message) => {
-    const ask = keychainAskOf(structuredClone(message)) ?? assert.fail('what the member asks is not understood');
+  const member: KeychainProxy = new KeychainProxy((message) => {
+    const ask = parseKeychainRequest(structuredClone(message)) ?? assert.fail('what the member asks is not understood');
     void system.answer(ask).then((answer) => member.receive(structuredClone(answer)));
   });
   return member;
@@ -53,19 +53,19 @@ test('SC-17 the asynchronous calls open a synchronously sealed secret', async ()
 test('SC-18 Electron’s own fallback does not count as a keychain', async () => {
   for (const backend of ['basic_text', 'unknown', 'something new']) {
     const storage = Object.assign(new FakeSafeStorage(), { backend });
-    const { isUsable, words } = new SystemKeychain('linux', storage).standing;
+    const { isUsable, words } = new SystemKeychain('linux', storage).status;
     assert.equal(isUsable, false);
     assert.match(words, /No keychain was found/i);
     await assert.rejects(started(storage).seal(SECRET), { name: 'KeychainError', message: words });
     await assert.rejects(started(storage).open(SECRET), { name: 'KeychainError', message: words });
     assert.equal(storage.asked, 0);
   }
-  assert.equal(new SystemKeychain('freebsd', new FakeSafeStorage()).standing.isUsable, false);
+  assert.equal(new SystemKeychain('freebsd', new FakeSafeStorage()).status.isUsable, false);
 });
 
 test('SC-18 checking availability does not access the keychain', () => {
   const storage = new FakeSafeStorage();
-  assert.deepEqual(new SystemKeychain('linux', storage).standing, {
+  assert.deepEqual(new SystemKeychain('linux', storage).status, {
     isUsable: true,
     words: 'the keyring of this session',
   });
@@ -118,7 +118,7 @@ test('SC-18 a keychain that loses secrets is not used', async () => {
 
 test('SC-17 responses match their requests, and invalid messages are ignored', async () => {
   const asked: number[] = [];
-  const member = new KeychainAtParent(({ id }) => asked.push(id));
+  const member = new KeychainProxy(({ id }) => asked.push(id));
   const [one, two] = [member.seal(SECRET), member.open(SECRET)];
   const [first = 0, second = 0] = asked;
   for (const noise of [
@@ -135,9 +135,9 @@ test('SC-17 responses match their requests, and invalid messages are ignored', a
   assert.deepEqual(await one, SECRET);
   await assert.rejects(two, /^KeychainError: no$/);
   for (const bytes of [new Uint8Array(), new Uint8Array(513), 'x', null]) {
-    assert.equal(keychainAskOf({ type: 'keychain', id: 1, verb: 'seal', bytes }), null);
-    assert.equal(keychainAnswerOf({ type: 'keychain', id: 1, bytes }), null);
+    assert.equal(parseKeychainRequest({ type: 'keychain', id: 1, verb: 'seal', bytes }), null);
+    assert.equal(parseKeychainResponse({ type: 'keychain', id: 1, bytes }), null);
   }
   for (const odd of [{ id: 1.5, verb: 'seal' }, { id: 1, verb: 'look' }, { verb: 'open' }])
-    assert.equal(keychainAskOf({ type: 'keychain', bytes: SECRET, ...odd }), null);
+    assert.equal(parseKeychainRequest({ type: 'keychain', bytes: SECRET, ...odd }), null);
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { diagnosticsText, redactedLine, redactedOptions } from '../../../../main/desktop/diagnostics.ts';
-import { LOG_FILES_KEPT, lineCutter, LogFile } from '../../../../main/desktop/log-file.ts';
+import { LOG_FILES_KEPT, lineSplitter, LogFile } from '../../../../main/desktop/log-file.ts';
 
 function inFolder(check: (folder: string) => void): void {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-log-'));
@@ -49,7 +49,7 @@ test('DM-9 log lines are bounded, and write errors are ignored', () => {
 
 test('DM-9 output is split into lines regardless of chunk boundaries', () => {
   const lines: string[] = [];
-  const cut = lineCutter((line) => lines.push(line));
+  const cut = lineSplitter((line) => lines.push(line));
   for (const text of ['a', 'b\nc\n\nd', 'e\n', 'y'.repeat(40_000)]) cut(text);
   assert.deepEqual(
     lines.map((line) => line.slice(0, 3)),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { GATHER_MS } from '../../../../main/desktop/conflict-news.ts';
+import { GATHER_MS } from '../../../../main/desktop/conflict-notifications.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { MemberWatch } from '../../../../main/desktop/member-watch.ts';
 
@@ -29,7 +29,10 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
 };
 
 function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
-  const watch = new MemberWatch({ onFacts: () => undefined, onNews: (keys) => onNews(keys.map(({ key }) => key)) });
+  const watch = new MemberWatch({
+    onFacts: () => undefined,
+    onConflicts: (keys) => onNews(keys.map(({ key }) => key)),
+  });
   let receive: (data: unknown) => void = () => undefined;
   const send = (frame: unknown): void => {
     const { id, call, params } = frame as { id: number; call: string; params: { bucket?: string; key?: string } };

@@ -5,12 +5,12 @@ import {
   ANSWER_MAX_MS,
   beginQuit,
   QUIT_DEADLINE_MS,
-  quitMove,
+  quitAction,
   SIGTERM_DEADLINE_MS,
   SILENT_MS,
   WAIT_DEADLINE_MS,
   type Waiting,
-  waitOn,
+  extendDeadline,
 } from '../../../../main/desktop/quit-plan.ts';
 import { quitPage } from '../../../../main/desktop/pages.ts';
 
@@ -34,14 +34,14 @@ const HINTS: Waiting = {
 const GONE: Waiting = { ...HINTS, reachable: false };
 
 test('DM-6 a safe device quits at once', () => {
-  assert.deepEqual(quitMove(beginQuit(0, true), SAFE, 0), { kind: 'quit' });
+  assert.deepEqual(quitAction(beginQuit(0, true), SAFE, 0), { kind: 'quit' });
   assert.deepEqual(
-    quitMove(beginQuit(0, true), { ...SAFE, hints: 3 }, 0),
+    quitAction(beginQuit(0, true), { ...SAFE, hints: 3 }, 0),
     { kind: 'quit' },
     'others have enough of it',
   );
   assert.deepEqual(
-    quitMove(beginQuit(0, true), { ...GONE, isReadOnly: true }, 0),
+    quitAction(beginQuit(0, true), { ...GONE, isReadOnly: true }, 0),
     { kind: 'quit' },
     'waiting changes nothing',
   );
@@ -56,31 +56,33 @@ test('DM-6 pending copies delay quitting, at first without a window', () => {
     { ...SAFE, underWay: 1 },
     { ...GONE, hints: 0 },
   ]) {
-    assert.equal(quitMove(run, waiting, 0).kind, 'wait');
-    const shown = quitMove(run, waiting, SILENT_MS);
+    assert.equal(quitAction(run, waiting, 0).kind, 'wait');
+    const shown = quitAction(run, waiting, SILENT_MS);
     assert.ok(shown.kind === 'show');
     assert.equal(shown.words, waiting.words);
     assert.match(
       shown.detail,
       /^(On no other device yet|All is well)\. .* within 20 seconds; what is left is kept here/,
     );
-    assert.deepEqual(quitMove(run, waiting, SILENT_MS + 5_000), shown, 'the page is drawn anew only for news');
+    assert.deepEqual(quitAction(run, waiting, SILENT_MS + 5_000), shown, 'the page is drawn anew only for news');
   }
 });
 
 test('DM-6 quitting always ends by its deadline', () => {
   for (const waiting of [HINTS, { ...GONE, underWay: 9 }, null]) {
-    assert.deepEqual(quitMove(beginQuit(5, true), waiting, 5 + QUIT_DEADLINE_MS), { kind: 'quit' });
-    assert.deepEqual(quitMove(beginQuit(5, false), waiting, 5 + SIGTERM_DEADLINE_MS), { kind: 'quit' });
-    assert.deepEqual(quitMove(waitOn(beginQuit(5, true), 10), waiting, 10 + WAIT_DEADLINE_MS), { kind: 'quit' });
+    assert.deepEqual(quitAction(beginQuit(5, true), waiting, 5 + QUIT_DEADLINE_MS), { kind: 'quit' });
+    assert.deepEqual(quitAction(beginQuit(5, false), waiting, 5 + SIGTERM_DEADLINE_MS), { kind: 'quit' });
+    assert.deepEqual(quitAction(extendDeadline(beginQuit(5, true), 10), waiting, 10 + WAIT_DEADLINE_MS), {
+      kind: 'quit',
+    });
   }
-  assert.equal(quitMove(beginQuit(0, true), null, ANSWER_MAX_MS - 1).kind, 'wait');
-  assert.equal(quitMove(beginQuit(0, true), null, ANSWER_MAX_MS).kind, 'quit');
+  assert.equal(quitAction(beginQuit(0, true), null, ANSWER_MAX_MS - 1).kind, 'wait');
+  assert.equal(quitAction(beginQuit(0, true), null, ANSWER_MAX_MS).kind, 'quit');
 });
 
 test('DM-6 "Wait" extends the deadline', () => {
-  const run = waitOn(beginQuit(0, true), 10_000);
-  const move = quitMove(run, HINTS, QUIT_DEADLINE_MS + 1);
+  const run = extendDeadline(beginQuit(0, true), 10_000);
+  const move = quitAction(run, HINTS, QUIT_DEADLINE_MS + 1);
   assert.ok(move.kind === 'show');
   assert.match(move.detail, /10 minutes/);
 });
@@ -89,28 +91,28 @@ test('DM-23 file transfers delay quitting and are shown', () => {
   // Large files can keep the member from responding.
   for (const waiting of [SAFE, HINTS, null]) {
     const run = beginQuit(0, true, true);
-    assert.equal(quitMove(run, waiting, 0, true).kind, 'wait');
-    const move = quitMove(run, waiting, ANSWER_MAX_MS, true);
+    assert.equal(quitAction(run, waiting, 0, true).kind, 'wait');
+    const move = quitAction(run, waiting, ANSWER_MAX_MS, true);
     assert.ok(move.kind === 'show');
     assert.match(`${move.words}: ${move.detail}`, /^Files are still on their way: .* within 10 minutes/);
-    assert.equal(quitMove(run, waiting, WAIT_DEADLINE_MS, true).kind, 'quit');
+    assert.equal(quitAction(run, waiting, WAIT_DEADLINE_MS, true).kind, 'quit');
   }
-  assert.equal(quitMove(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
+  assert.equal(quitAction(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
 });
 
 test('DM-23 the short deadline applies once file transfers end', () => {
   const run = afterFiles(beginQuit(0, true, true), 1_000, false);
-  assert.deepEqual(quitMove(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
+  assert.deepEqual(quitAction(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
   assert.deepEqual(afterFiles(run, 2_000, false), run, 'counted once');
-  const waited = waitOn(beginQuit(0, true, true), 500);
+  const waited = extendDeadline(beginQuit(0, true, true), 500);
   assert.deepEqual(afterFiles(waited, 1_000, false), waited, 'a person asked for more');
 });
 
 test('DM-7 SIGTERM waits for writes silently, not for absent members', () => {
   const run = beginQuit(0, false);
-  assert.equal(quitMove(run, HINTS, SILENT_MS).kind, 'wait');
-  assert.equal(quitMove(run, GONE, 0).kind, 'quit');
-  assert.equal(quitMove(run, { ...SAFE, underWay: 1 }, SILENT_MS).kind, 'wait');
+  assert.equal(quitAction(run, HINTS, SILENT_MS).kind, 'wait');
+  assert.equal(quitAction(run, GONE, 0).kind, 'quit');
+  assert.equal(quitAction(run, { ...SAFE, underWay: 1 }, SILENT_MS).kind, 'wait');
 });
 
 test('DM-6 the quit page escapes its text', () => {

@@ -61,9 +61,9 @@ test('FI-22 a cancelled read fetches only a few more parts', async () => {
 test('FI-22 a read error is remembered by URL', async () => {
   const { files } = shell(200);
   await assert.rejects(ask(files).arrayBuffer());
-  assert.equal(files.troubleAt(addressOf()), 'Part 3 is on Ben’s laptop.');
+  assert.equal(files.errorAt(addressOf()), 'Part 3 is on Ben’s laptop.');
   ask(files);
-  assert.equal(files.troubleAt(addressOf()), '');
+  assert.equal(files.errorAt(addressOf()), '');
 });
 
 test('FI-22 only valid file URLs are served', () => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { closeMove } from '../../../../main/desktop/quit-plan.ts';
-import { factsOf, statusSeen, waitingOf } from '../../../../main/desktop/facts.ts';
+import { closeAction } from '../../../../main/desktop/quit-plan.ts';
+import { factsOf, parseStatus, waitingOf } from '../../../../main/desktop/member-responses.ts';
 import {
   type DesktopFacts,
   FACTS_UNKNOWN,
-  stateWords,
+  stateText,
   trayModel,
   trayState,
 } from '../../../../main/desktop/tray-model.ts';
@@ -47,30 +47,30 @@ test('DM-1 the menu opens, counts, pauses and quits', () => {
 });
 
 test("DM-1 the tray's text follows the member's state", () => {
-  assert.equal(stateWords(FINE), 'In step with 2 other devices');
-  assert.equal(stateWords({ ...FINE, alive: 2 }), 'In step with 1 other device');
-  assert.equal(stateWords({ ...FINE, alive: 1 }), 'No other device is here');
-  assert.equal(stateWords({ ...FINE, team: null }), 'Not in a team yet');
-  assert.equal(stateWords({ ...FINE, isFetching: true }), 'Fetching what the team has written');
-  assert.equal(stateWords({ ...FINE, notSafe: '2 only here' }), '2 only here');
-  assert.equal(stateWords(FACTS_UNKNOWN), 'Starting…');
+  assert.equal(stateText(FINE), 'In step with 2 other devices');
+  assert.equal(stateText({ ...FINE, alive: 2 }), 'In step with 1 other device');
+  assert.equal(stateText({ ...FINE, alive: 1 }), 'No other device is here');
+  assert.equal(stateText({ ...FINE, team: null }), 'Not in a team yet');
+  assert.equal(stateText({ ...FINE, isFetching: true }), 'Fetching what the team has written');
+  assert.equal(stateText({ ...FINE, notSafe: '2 only here' }), '2 only here');
+  assert.equal(stateText(FACTS_UNKNOWN), 'Starting…');
 });
 
 test('DM-2 a window hides only in a tray, after asking once', () => {
   const facts = { hasTray: true, closeToTray: null, quitting: false, isAdding: false };
-  assert.equal(closeMove(facts), 'ask');
-  assert.equal(closeMove({ ...facts, closeToTray: true }), 'hide');
-  assert.equal(closeMove({ ...facts, closeToTray: false }), 'close');
-  assert.equal(closeMove({ ...facts, closeToTray: true, hasTray: false }), 'close');
-  assert.equal(closeMove({ ...facts, closeToTray: true, quitting: true }), 'close');
+  assert.equal(closeAction(facts), 'ask');
+  assert.equal(closeAction({ ...facts, closeToTray: true }), 'hide');
+  assert.equal(closeAction({ ...facts, closeToTray: false }), 'close');
+  assert.equal(closeAction({ ...facts, closeToTray: true, hasTray: false }), 'close');
+  assert.equal(closeAction({ ...facts, closeToTray: true, quitting: true }), 'close');
 });
 
 test('DM-23 closing the window during uploads quits gracefully', () => {
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: true };
-  assert.equal(closeMove(facts), 'quit');
-  assert.equal(closeMove({ ...facts, hasTray: true, closeToTray: false }), 'quit');
-  assert.equal(closeMove({ ...facts, hasTray: true, closeToTray: true }), 'hide');
-  assert.equal(closeMove({ ...facts, quitting: true }), 'close');
+  assert.equal(closeAction(facts), 'quit');
+  assert.equal(closeAction({ ...facts, hasTray: true, closeToTray: false }), 'quit');
+  assert.equal(closeAction({ ...facts, hasTray: true, closeToTray: true }), 'hide');
+  assert.equal(closeAction({ ...facts, quitting: true }), 'close');
 });
 
 const STATUS = {
@@ -84,7 +84,7 @@ const STATUS = {
 };
 
 test('DM-1 an invalid status gives no facts', () => {
-  const facts = factsOf({ phase: 'running', status: statusSeen(STATUS), conflicts: 4, safeModeReason: null });
+  const facts = factsOf({ phase: 'running', status: parseStatus(STATUS), conflicts: 4, safeModeReason: null });
   assert.deepEqual(facts, {
     phase: 'running',
     team: 'Orchard',
@@ -103,9 +103,9 @@ test('DM-1 an invalid status gives no facts', () => {
     { ...STATUS, counts: { members: -1, alive: 0 } },
     'x',
   ])
-    assert.equal(statusSeen(bad), null);
+    assert.equal(parseStatus(bad), null);
   const problemOf = (status: unknown, reason: string | null = null): string | null =>
-    factsOf({ phase: 'running', status: statusSeen(status), conflicts: 0, safeModeReason: reason }).problem;
+    factsOf({ phase: 'running', status: parseStatus(status), conflicts: 0, safeModeReason: reason }).problem;
   assert.match(problemOf({ ...STATUS, disk: { readOnly: 'full' } }) ?? '', /takes no writes/);
   assert.match(problemOf({ ...STATUS, quarantine: 'This data folder runs twice.' }) ?? '', /takes no writes/);
   assert.match(problemOf({ ...STATUS, membership: { status: 'removed' } }) ?? '', /was removed/);
@@ -113,7 +113,7 @@ test('DM-1 an invalid status gives no facts', () => {
 });
 
 test('DM-6 hints count as deliverable only if their target is online', () => {
-  const seen = statusSeen(STATUS);
+  const seen = parseStatus(STATUS);
   assert.ok(seen !== null);
   const member = (memberId: string, liveness: string): object => ({ memberId, liveness, self: false });
   assert.deepEqual(waitingOf(seen, [member('ben', 'alive')]), {
@@ -134,7 +134,7 @@ test('DM-1 the tray follows the system language, including the member’s phrase
   applyLanguage('system', ['fr-FR', 'de-AT']);
   const writes = { underWay: 0, unconfirmed: 2, hereOnly: 2, isWhole: true, inherited: 0 };
   const closing = closingOf({ readOnly: null, isMember: true, members: 3, joining: [], hints: [], writes });
-  const status = statusSeen({ ...STATUS, hints: {}, closing });
+  const status = parseStatus({ ...STATUS, hints: {}, closing });
   const facts = factsOf({ phase: 'running', status, conflicts: 1, safeModeReason: null });
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });

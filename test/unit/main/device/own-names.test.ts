@@ -24,28 +24,32 @@ async function inDir(
 
 test('MB-35 an unnamed device has its host’s name and no file', async () => {
   await inDir(async (dir, open) => {
-    assert.deepEqual((await open()).now, { name: HOST, person: undefined });
-    assert.deepEqual((await open(['--name', 'Desk'])).now, { name: 'Desk', person: undefined });
+    assert.deepEqual((await open()).current, { name: HOST, person: undefined });
+    assert.deepEqual((await open(['--name', 'Desk'])).current, { name: 'Desk', person: undefined });
     await assert.rejects(readFile(join(dir, 'names.json')), { code: 'ENOENT' });
-    assert.equal((await open()).now.name, HOST, 'a name of the command line is of that start');
+    assert.equal((await open()).current.name, HOST, 'a name of the command line is of that start');
   });
 });
 
 test('MB-35 changed names persist, but the command line wins at startup', async () => {
   await inDir(async (_, open) => {
     const names = await open();
-    await names.keep({ person: 'Anna Berg' });
-    await names.keep({ name: 'Front desk' });
-    assert.deepEqual(names.now, { name: 'Front desk', person: 'Anna Berg' });
-    assert.deepEqual((await open()).now, names.now);
-    assert.deepEqual((await open(['--name', 'NAS', '--person', ' Ben '])).now, { name: 'NAS', person: 'Ben' });
-    assert.deepEqual((await open()).now, { name: 'Front desk', person: 'Ben' });
-    assert.deepEqual((await open([], { RINGLEAF_PERSON: 'Cleo' })).now.person, 'Cleo');
-    assert.deepEqual((await open([], { RINGLEAF_PERSON: '' })).now.person, 'Cleo', 'an empty variable says nothing');
-    assert.deepEqual((await open(['--person', ''])).now, { name: 'Front desk', person: undefined });
-    assert.deepEqual((await open()).now, { name: 'Front desk', person: undefined });
-    await (await open()).keep({ person: null });
-    assert.deepEqual((await open()).now, { name: 'Front desk', person: undefined });
+    await names.save({ person: 'Anna Berg' });
+    await names.save({ name: 'Front desk' });
+    assert.deepEqual(names.current, { name: 'Front desk', person: 'Anna Berg' });
+    assert.deepEqual((await open()).current, names.current);
+    assert.deepEqual((await open(['--name', 'NAS', '--person', ' Ben '])).current, { name: 'NAS', person: 'Ben' });
+    assert.deepEqual((await open()).current, { name: 'Front desk', person: 'Ben' });
+    assert.deepEqual((await open([], { RINGLEAF_PERSON: 'Cleo' })).current.person, 'Cleo');
+    assert.deepEqual(
+      (await open([], { RINGLEAF_PERSON: '' })).current.person,
+      'Cleo',
+      'an empty variable says nothing',
+    );
+    assert.deepEqual((await open(['--person', ''])).current, { name: 'Front desk', person: undefined });
+    assert.deepEqual((await open()).current, { name: 'Front desk', person: undefined });
+    await (await open()).save({ person: null });
+    assert.deepEqual((await open()).current, { name: 'Front desk', person: undefined });
   });
 });
 
@@ -62,7 +66,7 @@ test('MB-35 a file with invalid names does not stop the start', async () => {
       '{"__proto__":{"person":"Eve"}}',
     ]) {
       await writeFile(join(dir, 'names.json'), text);
-      assert.deepEqual((await open()).now, { name: HOST, person: undefined }, text);
+      assert.deepEqual((await open()).current, { name: HOST, person: undefined }, text);
     }
   });
 });
@@ -71,11 +75,11 @@ test('MB-35 a name that failed to save is saved later', async () => {
   await inDir(async (dir, open) => {
     const names = await open();
     await mkdir(join(dir, 'names.json'));
-    await assert.rejects(names.keep({ person: 'Anna' }));
-    assert.equal(names.now.person, 'Anna');
+    await assert.rejects(names.save({ person: 'Anna' }));
+    assert.equal(names.current.person, 'Anna');
     await rm(join(dir, 'names.json'), { recursive: true });
-    await names.keep({ person: 'Anna' });
-    assert.equal((await open()).now.person, 'Anna');
+    await names.save({ person: 'Anna' });
+    assert.equal((await open()).current.person, 'Anna');
   });
 });
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import { askAtTerminal, askGiven, takePassphrase, type Terminal } from '../../../../main/device/passphrase.ts';
-import { PersonAtWindow } from '../../../../main/device/person-at-window.ts';
+import { PassphrasePrompt } from '../../../../main/device/passphrase-prompt.ts';
 
 class FakeTerminal extends PassThrough {
   readonly isTTY = true;
@@ -53,7 +53,7 @@ test('SC-15 a terminal hides typing and is restored', async () => {
 
 test('SC-16 the member waits for a passphrase until it is stopped', async () => {
   const told: unknown[] = [];
-  const person = new PersonAtWindow((message) => told.push(message));
+  const person = new PassphrasePrompt((message) => told.push(message));
   person.receive({ type: 'unlock', passphrase: 'nobody asked' });
   const first = person.ask(false);
   for (const nothing of [{ type: 'client' }, { type: 'unlock' }, { type: 'unlock', passphrase: 7 }])

@@ -22,7 +22,7 @@ test('BK-103 a key scan continues without devices that it does not require', asy
     bucket: 'b',
     withDeleted: false,
     acceptsStale: false,
-    mustHearAll: false,
+    requiresAllOwners: false,
     read: (key: string) => Promise.resolve(key),
   };
   for await (const { found } of everyKey(engine, walk)) keys.push(found);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toHistoryResult } from '../../../../main/engine/answers.ts';
+import { toHistoryResult } from '../../../../main/engine/outcomes.ts';
 import type { HistoryResult, ReadResult } from '../../../../main/contract/index.ts';
 import type { Dispatch } from '../../../../main/api/dispatch.ts';
 import type { Exchange } from '../../../../main/api/http/exchange.ts';

@@ -8,9 +8,9 @@ import type { ApiError } from '../../../../main/contract/api-error.ts';
 import type { WriteResult } from '../../../../main/contract/index.ts';
 import { importLines } from '../../../../main/backup/transfer-import.ts';
 import { Collector } from '../../../../main/files/collector.ts';
-import { Files, type FileRecord, type Incoming } from '../../../../main/files/files.ts';
+import { Files, type EncodedManifest, type Incoming } from '../../../../main/files/files.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
-import { ScarceFiles, type ScarceInit } from '../../../../main/files/scarce-files.ts';
+import { UnreplicatedFiles, type ScarceInit } from '../../../../main/files/unreplicated-files.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../p2p/index.ts';
 import { SmallTeam } from './small-team.ts';
@@ -38,16 +38,16 @@ function bodyOf(letters: string): Buffer {
   return Buffer.concat([...letters].map((letter) => Buffer.alloc(PART_BYTES, letter)));
 }
 
-const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<FileRecord> =>
+const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<EncodedManifest> =>
   files.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
 
-function manifestOf({ value, contentType }: FileRecord): Manifest {
+function manifestOf({ value, contentType }: EncodedManifest): Manifest {
   const manifest = decodeManifest(value, contentType);
   assert.ok(manifest);
   return manifest;
 }
 
-async function storeHere(team: SmallTeam, scarce: ScarceFiles | undefined): Promise<void> {
+async function storeHere(team: SmallTeam, scarce: UnreplicatedFiles | undefined): Promise<void> {
   const files = new Files({
     engine: team.engine,
     roomBytes: () => Promise.resolve(Infinity),
@@ -68,7 +68,7 @@ function engineOf(team: SmallTeam): Engine {
 }
 
 /** Backup lines for a file: its parts, then its manifest under a new key. */
-async function backupOf(team: SmallTeam, { value, contentType }: FileRecord): Promise<readonly Buffer[]> {
+async function backupOf(team: SmallTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
   const lines: object[] = [];
   for (const key of team.partsAt('a')) {
     const outcome = await team.engine.execute({ kind: 'get', bucket: PARTS_BUCKET, key });
@@ -160,18 +160,18 @@ test('TS-4 local-only files are remembered across a restart', async () => {
       return Promise.resolve();
     },
   };
-  const open = (): Promise<ScarceFiles> =>
-    ScarceFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
+  const open = (): Promise<UnreplicatedFiles> =>
+    UnreplicatedFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
   const before = await open();
   team.switch('b', false);
   await storeHere(team, before);
   assert.equal(before.inherited, 0, 'the writes themselves are counted until then');
   const after = await open();
-  await after.look();
+  await after.refresh();
   assert.equal(after.inherited, 1);
   team.switch('b', true);
   await storeHere(team, undefined);
-  await after.look();
+  await after.refresh();
   assert.deepEqual([after.inherited, (await open()).inherited], [0, 0]);
   for (const one of [before, after]) one.stop();
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { ApiError } from '../../../../main/contract/api-error.ts';
 import { toDialAddress } from '../../../../main/formats/dial-address.ts';
-import { parseAddress } from '../../../../p2p/libp2p/addresses.ts';
+import { parseAddress } from '../../../../p2p/libp2p/dialling/addresses.ts';
 
 const PEER = '12D3KooWKQvw3s1TfE5iMVd2BGZnbuzxBkpQP67TjkHCcxHLpwx6';
 

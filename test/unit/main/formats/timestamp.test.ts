@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { toMoment } from '../../../../main/formats/timestamp.ts';
+import { parseTimestamp } from '../../../../main/formats/timestamp.ts';
 
 const zone = process.env['TZ'];
 before(() => (process.env['TZ'] = 'Europe/Berlin'));
@@ -25,7 +25,7 @@ test('TS-127 a time without a zone is local', () => {
     '21 Dec 2026 16:40': '2026-12-21T15:40:00.000Z',
   };
   for (const [text, expected] of Object.entries(cases))
-    assert.equal(new Date(toMoment(text)).toISOString(), expected, text);
+    assert.equal(new Date(parseTimestamp(text)).toISOString(), expected, text);
 });
 
 test('TS-127 a bare number or an impossible date is rejected', () => {
@@ -41,6 +41,6 @@ test('TS-127 a bare number or an impossible date is rejected', () => {
     '1797888589324',
     'yesterday',
   ]) {
-    assert.ok(Number.isNaN(toMoment(text)), text);
+    assert.ok(Number.isNaN(parseTimestamp(text)), text);
   }
 });

@@ -1,7 +1,7 @@
 /** Members of a simulated team merge the same key concurrently. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MergingItself } from '../../../../main/records/auto-merge.ts';
+import { AutoMerge } from '../../../../main/records/auto-merge.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
@@ -54,7 +54,7 @@ test('LV-21 members that merge at once make one value', async () => {
 
     const mergers = MEMBERS.map(
       (self) =>
-        new MergingItself({
+        new AutoMerge({
           self,
           engine: {
             execute: (command) => ask(self, command),

@@ -2,19 +2,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Identity } from '../../../../main/engine/engine.ts';
-import { LettingIn } from '../../../../main/team/pairing-host.ts';
-import { Newcomer, type NewcomerInit } from '../../../../main/team/pairing-guest.ts';
-import type { PairingDesk, PairingEnd } from '../../../../p2p/libp2p/pairing.ts';
+import { PairingHost } from '../../../../main/team/pairing-host.ts';
+import { PairingGuest, type PairingGuestInit } from '../../../../main/team/pairing-guest.ts';
+import type { PairingApprover, PairingEnd } from '../../../../p2p/libp2p/joining/pairing.ts';
 
 const ANNA = { member: 'anna', team: 'Orchard', person: 'Anna Berg', addresses: [] };
 const BEN = { member: 'ben', name: 'Workshop', person: '', digest: new Uint8Array(32) };
 
 async function openedDoor() {
-  let desk: PairingDesk | undefined;
+  let desk: PairingApprover | undefined;
   let isServed = false;
-  const lettingIn = new LettingIn({
+  const lettingIn = new PairingHost({
     host: async () => ({
-      openDoor: async (_, served) => {
+      acceptPairing: async (_, served) => {
         [desk, isServed] = [served, true];
         return async () => void (isServed = false);
       },
@@ -22,7 +22,7 @@ async function openedDoor() {
     offer: () => ANNA,
     inviteFor: async (joiner) => `for ${joiner}`,
     log: () => undefined,
-    onNews: () => undefined,
+    onChange: () => undefined,
   });
   const { openUntil } = await lettingIn.open(60_000);
   assert.notEqual(openUntil, null);
@@ -74,9 +74,9 @@ test('SC-163 a request begun before pairing stopped is not shown', async () => {
   await assert.rejects(decided, /the door was closed/);
 });
 
-function newcomerAt(end: PairingEnd, over: Partial<NewcomerInit> = {}, inviter = 'anna') {
+function newcomerAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter = 'anna') {
   const joined: unknown[] = [];
-  const newcomer = new Newcomer({
+  const newcomer = new PairingGuest({
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
       askToBeLetIn: async ({ onCompare }) => {
@@ -96,7 +96,7 @@ function newcomerAt(end: PairingEnd, over: Partial<NewcomerInit> = {}, inviter =
     pause: async () => undefined,
     ...over,
   });
-  newcomer.look();
+  newcomer.poll();
   return { newcomer, joined };
 }
 
@@ -132,7 +132,7 @@ test('SC-166 a person who compares joins once both have said yes', async () => {
   assert.equal((await newcomer.ask('anna', undefined, true)).asked?.toConfirm, true);
   letIn.resolve(INVITED);
   await settled();
-  assert.deepEqual([joined, newcomer.look().asked?.state], [[], 'comparing'], 'whoever answered may be somebody else');
+  assert.deepEqual([joined, newcomer.poll().asked?.state], [[], 'comparing'], 'whoever answered may be somebody else');
   assert.equal(newcomer.confirm().asked?.toConfirm, false);
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
@@ -157,7 +157,7 @@ test('SC-166 words are confirmed no sooner than they are shown', async () => {
   reached.resolve(undefined);
   await asking;
   await settled();
-  assert.deepEqual([joined, newcomer.look().asked?.toConfirm], [[], true]);
+  assert.deepEqual([joined, newcomer.poll().asked?.toConfirm], [[], true]);
   newcomer.confirm();
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
@@ -165,13 +165,13 @@ test('SC-166 words are confirmed no sooner than they are shown', async () => {
 });
 
 test('SC-166 a cancelled request does not join', async () => {
-  const pause: NewcomerInit['pause'] = (_, signal) =>
+  const pause: PairingGuestInit['pause'] = (_, signal) =>
     new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
   const { newcomer, joined } = newcomerAt(INVITED, { pause });
   await newcomer.ask('anna', undefined);
   assert.equal(newcomer.stopAsking().asked, null);
   await settled();
-  assert.deepEqual([joined, newcomer.look().asked], [[], null]);
+  assert.deepEqual([joined, newcomer.poll().asked], [[], null]);
   newcomer.stop();
 });
 
@@ -185,7 +185,7 @@ test('SC-166 an invalid or foreign invite is reported and not used', async () =>
     const { newcomer, joined } = newcomerAt(end, {}, inviter);
     await newcomer.ask('anna', undefined);
     await settled();
-    const { asked } = newcomer.look();
+    const { asked } = newcomer.poll();
     assert.deepEqual([asked?.state, joined], ['failed', []]);
     assert.match(asked?.message ?? '', words);
     newcomer.stop();

@@ -1,7 +1,7 @@
 /** Tests when a member merges automatically and when it leaves the merge to other owners. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { MergingItself } from '../../../../main/records/auto-merge.ts';
+import { AutoMerge } from '../../../../main/records/auto-merge.ts';
 import type { Command, Notice, Outcome, ReadSibling } from '../../../../p2p/index.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
 
@@ -62,10 +62,10 @@ class Key {
 function start(
   context: TestContext,
   self: string,
-): { readonly key: Key; readonly merging: MergingItself; readonly after: (ms: number) => Promise<void> } {
+): { readonly key: Key; readonly merging: AutoMerge; readonly after: (ms: number) => Promise<void> } {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   const key = new Key();
-  const merging = new MergingItself({
+  const merging = new AutoMerge({
     engine: key.engine,
     self,
     log: (_level, message, facts) => assert.fail(`${message} ${JSON.stringify(facts)}`),

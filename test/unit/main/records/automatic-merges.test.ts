@@ -1,7 +1,7 @@
 /** Tests the order in which queued merges run. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AutomaticMerges } from '../../../../main/records/automatic-merges.ts';
+import { MergeScheduler } from '../../../../main/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome, type ReadSibling } from '../../../../p2p/index.ts';
 
 /** The test controls every answer and the clock. */
@@ -11,7 +11,7 @@ class Held {
   writes = 0;
   readonly #answers: ((outcome: Outcome | undefined) => void)[] = [];
   readonly #timers: (() => void)[] = [];
-  readonly merges = new AutomaticMerges({
+  readonly merges = new MergeScheduler({
     self: 'ada',
     execute: (command: Command, done) => {
       if (command.kind === 'get') this.reads.push(command.key);

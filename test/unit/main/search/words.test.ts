@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { findIn } from '../../../../main/search/texts.ts';
-import { begunWords, termsOf, wordsOf, type Sought } from '../../../../main/search/words.ts';
+import { begunWords, termsOf, wordsOf, type QueryWord } from '../../../../main/search/words.ts';
 
 const text = (value: string, contentType = 'text/markdown') => ({ bytes: Buffer.from(value), contentType });
 
-const hasWords = (text: string, sought: readonly Sought[]): boolean =>
+const hasWords = (text: string, sought: readonly QueryWord[]): boolean =>
   begunWords(text, sought).length === sought.length;
 
 test('SE-1 case, accents and width are ignored', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
-import { spell } from '../../../../main/shared/fields/cell.ts';
+import { cellToText } from '../../../../main/shared/fields/cell.ts';
 import { readWorkbookInWorker } from '../../../../main/sheets/workbook-thread.ts';
 import { readWorkbook } from '../../../../main/sheets/xlsx/read-workbook.ts';
 import { OneBucket } from './one-bucket.ts';
@@ -36,7 +36,7 @@ function workbook(
 
 async function valueOf(cell: string, format = 'General', properties = ''): Promise<string> {
   const { rows } = await readWorkbook(workbook({ One: `<row>${cell}</row>` }, { formats: [format], properties }));
-  return spell(rows[0]?.cells[0]);
+  return cellToText(rows[0]?.cells[0]);
 }
 
 const shown = (number: number, format: string, properties = ''): Promise<string> =>

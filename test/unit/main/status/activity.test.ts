@@ -188,7 +188,7 @@ test('AC-3 another team starts an empty list', () => {
 test('listeners are notified once for many entries', async () => {
   const { log, put } = setUp();
   let told = 0;
-  const stop = log.onNews(() => (told += 1));
+  const stop = log.onChange(() => (told += 1));
   for (let index = 0; index < 100; index += 1) put(`k${index}`);
   // The log's timer is unreferenced, so this one keeps the process alive.
   await delay(700);

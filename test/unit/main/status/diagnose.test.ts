@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { diagnose } from '../../../../main/status/diagnose.ts';
 import type { DialOutcome, DoctorFacts } from '../../../../main/contract/doctor-facts.ts';
 import { reportOf, type Finding, type Severity } from '../../../../main/contract/doctor-report.ts';
-import { answerWords, joinAdvicePhrase, span } from '../../../../main/formats/dial-messages.ts';
+import { dialAnswerText, joinAdvicePhrase, span } from '../../../../main/formats/dial-messages.ts';
 import { apart, changed, dialFact, memberFact, WELL } from './support.ts';
 import { english, nameList } from '../../../../main/shared/phrases.ts';
 
@@ -431,7 +431,7 @@ test('DR-1 lists, durations and dial outcomes are formatted', () => {
     '3 days',
   ]);
   const outcomes: readonly DialOutcome[] = ['reached', 'turned-away', 'refused', 'timed-out', 'other-peer'];
-  assert.equal(new Set(outcomes.map((outcome) => answerWords(outcome))).size, outcomes.length);
+  assert.equal(new Set(outcomes.map((outcome) => dialAnswerText(outcome))).size, outcomes.length);
 });
 
 test('DR-12 one machine id on unrelated networks is reported', () => {
@@ -473,7 +473,7 @@ test('DR-15 a blocked connection names the Local Network permission on macOS onl
     [
       text(found({ ...apart(ALL, outcome), platform }, `dial-${outcome}`)),
       joinAdvicePhrase(outcome, platform).text,
-      answerWords(outcome, platform),
+      dialAnswerText(outcome, platform),
     ].map((advice) => advice.includes('Local Network'));
   for (const outcome of ['timed-out', 'unreachable'] as const) {
     assert.deepEqual(adviceOn('darwin', outcome), [true, true, true]);

@@ -56,7 +56,7 @@ test('RP-7 a restored store becomes sure once it has no peers', () => {
 test('RP-6 a store that is behind stays so without peers', () => {
   const node = restored();
   node.core.fencing.epoch.proofs.take([signEpoch(node.core.team, fakeSigner('ada'), 9)]);
-  node.core.fencing.epoch.heard('ben', { raised: 9, minEpoch: 9, isSure: true });
+  node.core.fencing.epoch.receive('ben', { raised: 9, minEpoch: 9, isSure: true });
   leaves(node, 'ben');
   node.core.fencing.epoch.settle();
   assert.equal(node.core.fencing.epoch.state, 'behind');
@@ -67,7 +67,7 @@ test("SC-30 a peer's epoch archives a store only with its own signature", () => 
   const behind = (proofs: (node: Node) => readonly SignedEpoch[]): string => {
     const node = restored();
     node.core.fencing.epoch.proofs.take(proofs(node));
-    node.core.fencing.epoch.heard('ben', told);
+    node.core.fencing.epoch.receive('ben', told);
     return node.core.fencing.epoch.state;
   };
   assert.equal(
@@ -106,7 +106,7 @@ test('RP-11 a member unknown at a collection keeps its store', () => {
   const told = { raised: 9, minEpoch: 9, isSure: true };
   const hearAt = (nowMs: number): void => {
     beatAt(node, nowMs);
-    epoch.heard('ben', told);
+    epoch.receive('ben', told);
     for (const effect of node.core.kernel.takeEffects())
       if (effect.kind === 'commit')
         node.step({ kind: 'committed', token: effect.token }, { nowMs, wallMs: NOW.wallMs });

@@ -59,7 +59,7 @@ class Opening {
   }
 
   heard(...members: readonly string[]): this {
-    for (const member of members) this.#node.core.fencing.epoch.heard(member, AGREES);
+    for (const member of members) this.#node.core.fencing.epoch.receive(member, AGREES);
     return this;
   }
 
@@ -72,7 +72,7 @@ class Opening {
   revealedBy(member: string): readonly string[] {
     const { core } = this.#node;
     core.fencing.epoch.proofs.take([signEpoch(core.team, fakeSigner('ada'), AHEAD.minEpoch)]);
-    core.fencing.epoch.heard(member, AHEAD);
+    core.fencing.epoch.receive(member, AHEAD);
     const aside =
       core.kernel.takeEffects().find((effect) => effect.kind === 'set-aside') ?? assert.fail('it is set aside');
     return aside.writes.map(({ actor, after }) => `${actor} after ${after}`);

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import {
   ALL_KEYS,
   OPEN_FORGET_MS,
-  OPEN_SAY_MS,
-  TYPING_TELL_MS,
+  OPEN_ANNOUNCE_MS,
+  TYPING_THROTTLE_MS,
   WINDOWS_PER_KEY_MAX,
 } from '../../../../p2p/gossip/live-typing.ts';
 import type { Effect, Now } from '../../../../p2p/kernel/events.ts';
@@ -89,7 +89,7 @@ test('LV-42 rapid updates are coalesced to the latest', () => {
   hears(node, 'ben', '1');
   assert.deepEqual(noticed(hears(node, 'ben', '2', { nowMs: 1 })), []);
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 2 })), []);
-  assert.deepEqual(noticed(node.step({ kind: 'wake' }, at(TYPING_TELL_MS))), [['ben', '3']]);
+  assert.deepEqual(noticed(node.step({ kind: 'wake' }, at(TYPING_THROTTLE_MS))), [['ben', '3']]);
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'nothing new');
 });
 
@@ -107,8 +107,8 @@ test('LV-42 a window is removed when it closes the key or falls silent', () => {
   hears(node, 'cleo', 'C');
   assert.deepEqual(noticed(hears(node, 'ben', '', { isOpen: false, nowMs: 50 })), [['ben', undefined]]);
   const later: unknown[] = [];
-  for (let nowMs = 1_000; nowMs <= OPEN_FORGET_MS + OPEN_SAY_MS; nowMs += 1_000) {
-    if (nowMs % OPEN_SAY_MS === 0) says(node, '', nowMs);
+  for (let nowMs = 1_000; nowMs <= OPEN_FORGET_MS + OPEN_ANNOUNCE_MS; nowMs += 1_000) {
+    if (nowMs % OPEN_ANNOUNCE_MS === 0) says(node, '', nowMs);
     later.push(...noticed(node.step({ kind: 'wake' }, at(nowMs))));
   }
   assert.deepEqual(later, [['cleo', undefined]]);

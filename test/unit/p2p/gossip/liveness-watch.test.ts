@@ -30,7 +30,7 @@ function watching(): GossipMember {
 /** Polls once, and returns the reported changes. */
 function looked({ core }: GossipMember, watch: LivenessWatch, nowMs: number): readonly string[] {
   core.kernel.now = { nowMs, wallMs: nowMs };
-  watch.look();
+  watch.poll();
   return core.kernel
     .takeEffects()
     .flatMap((effect) => (effect.kind === 'trace' && effect.event.kind === 'liveness' ? [effect.event] : []))

@@ -1,7 +1,11 @@
 /** How one member sends and receives merge presence. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MERGING_FORGET_MS, MERGING_PER_MEMBER_MAX, MERGING_SAY_MS } from '../../../../p2p/gossip/merge-presence.ts';
+import {
+  MERGING_FORGET_MS,
+  MERGING_PER_MEMBER_MAX,
+  MERGING_ANNOUNCE_MS,
+} from '../../../../p2p/gossip/merge-presence.ts';
 import type { Effect, Now } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import { testNode } from '../node/test-node.ts';
@@ -64,10 +68,10 @@ test('MG-11 a change is noticed, a repetition is not', () => {
 test('MG-11 a merge that is no longer repeated ends', () => {
   const node = team();
   hears(node, 'ben', 'k', true);
-  hears(node, 'ben', 'k', true, MERGING_SAY_MS);
+  hears(node, 'ben', 'k', true, MERGING_ANNOUNCE_MS);
   const later: unknown[] = [];
-  const until = MERGING_SAY_MS + MERGING_FORGET_MS;
-  for (let nowMs = MERGING_SAY_MS; nowMs <= until + MERGING_SAY_MS; nowMs += 1_000) {
+  const until = MERGING_ANNOUNCE_MS + MERGING_FORGET_MS;
+  for (let nowMs = MERGING_ANNOUNCE_MS; nowMs <= until + MERGING_ANNOUNCE_MS; nowMs += 1_000) {
     node.step({ kind: 'message', from: 'ben', message: { kind: 'probe', id: nowMs } }, at(nowMs));
     later.push(...noticed(node.step({ kind: 'wake' }, at(nowMs))));
     assert.deepEqual(node.mergePresence.by('b', 'k'), nowMs < until ? ['ben'] : [], String(nowMs));

@@ -1,5 +1,5 @@
 /** Changes how a data folder's key is protected: `change-key.ts DIR {"from", "to"}`, each a passphrase, "keychain" or null. */
-import { DeviceKey } from '../../../../p2p/libp2p/device-key.ts';
+import { DeviceKey } from '../../../../p2p/libp2p/keys/device-key.ts';
 import { openersOf, protectionOf } from './openers.ts';
 
 const [, , dir = '', change = '{}'] = process.argv;

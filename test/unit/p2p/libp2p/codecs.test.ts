@@ -2,21 +2,21 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Stream } from '@libp2p/interface';
 import fc from 'fast-check';
-import { BootNonces } from '../../../../p2p/libp2p/boot-nonces.ts';
-import { frameHeader, FrameReader } from '../../../../p2p/libp2p/frame-reader.ts';
-import { FrameWriter } from '../../../../p2p/libp2p/frame-writer.ts';
-import { decodeHello, encodeHello } from '../../../../p2p/libp2p/hello.ts';
-import { decodeInvite, encodeInvite, InviteInvalidError } from '../../../../p2p/libp2p/invite.ts';
-import { isJoinProof, joinProof } from '../../../../p2p/libp2p/join-proof.ts';
-import { SendBudget, QueueBudget } from '../../../../p2p/libp2p/send-budget.ts';
-import { LargeFrameBudget } from '../../../../p2p/libp2p/large-frame-budget.ts';
-import type { LaneEvents } from '../../../../p2p/libp2p/lane-stream.ts';
-import { LaneStream } from '../../../../p2p/libp2p/lane-stream.ts';
+import { BootNonces } from '../../../../p2p/libp2p/connections/boot-nonces.ts';
+import { frameHeader, FrameReader } from '../../../../p2p/libp2p/framing/frame-reader.ts';
+import { FrameWriter } from '../../../../p2p/libp2p/framing/frame-writer.ts';
+import { decodeHello, encodeHello } from '../../../../p2p/libp2p/connections/hello.ts';
+import { decodeInvite, encodeInvite, InviteInvalidError } from '../../../../p2p/libp2p/joining/invite.ts';
+import { isJoinProof, joinProof } from '../../../../p2p/libp2p/joining/join-proof.ts';
+import { SendBudget, QueueBudget } from '../../../../p2p/libp2p/framing/send-budget.ts';
+import { LargeFrameBudget } from '../../../../p2p/libp2p/framing/large-frame-budget.ts';
+import type { LaneEvents } from '../../../../p2p/libp2p/connections/lane-stream.ts';
+import { LaneStream } from '../../../../p2p/libp2p/connections/lane-stream.ts';
 import { FLUSH_MAX_BYTES, LANE_QUEUE_MAX_FRAMES } from '../../../../p2p/libp2p/limits.ts';
 import { FRAME_TIME_MAX_MS } from '../../../../p2p/wire/limits.ts';
-import { TeamProof, teamSecret } from '../../../../p2p/libp2p/team-proof.ts';
+import { TeamProof, teamSecret } from '../../../../p2p/libp2p/connections/team-proof.ts';
 import { newIdentity } from './harness.ts';
-import { memberMultiaddrs } from '../../../../p2p/libp2p/addresses.ts';
+import { memberMultiaddrs } from '../../../../p2p/libp2p/dialling/addresses.ts';
 
 const bytesOf = (length: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ minLength: length, maxLength: length });
 const inviteArb = fc.record(
@@ -237,9 +237,9 @@ test('SC-11 a team proof holds for its ends and lane only', () => {
   const ends = { dialler: 'ada', listener: 'ben' };
   const secret = teamSecret({ id: 'team-1', nonce: new Uint8Array(16) });
   const meet = (dialler: TeamProof, listener: TeamProof): readonly string[] => {
-    const { say: answer = new Uint8Array() } = listener.take(dialler.opening ?? new Uint8Array());
-    const { state, say = new Uint8Array() } = dialler.take(answer);
-    return [state, listener.take(say).state];
+    const { send: answer = new Uint8Array() } = listener.take(dialler.opening ?? new Uint8Array());
+    const { state, send = new Uint8Array() } = dialler.take(answer);
+    return [state, listener.take(send).state];
   };
   const proof = (side: 'dialler' | 'listener', of: Partial<typeof ends> = {}, by = secret): TeamProof =>
     new TeamProof(by, { ...ends, ...of }, side);
@@ -252,10 +252,10 @@ test('SC-11 a team proof holds for its ends and lane only', () => {
   ]) {
     assert.deepEqual(meet(proof('dialler'), proof('listener', {}, teamSecret(team))), ['wrong', 'wrong']);
   }
-  const heard = proof('listener').take(proof('dialler').opening ?? new Uint8Array()).say ?? new Uint8Array();
+  const heard = proof('listener').take(proof('dialler').opening ?? new Uint8Array()).send ?? new Uint8Array();
   assert.equal(proof('dialler').take(heard).state, 'wrong', 'an answer to another nonce');
   const listener = proof('listener');
-  const own = listener.take(proof('dialler').opening ?? new Uint8Array()).say ?? new Uint8Array();
+  const own = listener.take(proof('dialler').opening ?? new Uint8Array()).send ?? new Uint8Array();
   assert.equal(listener.take(own.subarray(32)).state, 'wrong', 'its own words, back');
   for (const length of [0, 31, 33, 64]) assert.equal(proof('listener').take(new Uint8Array(length)).state, 'wrong');
 });

@@ -5,9 +5,9 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { DeviceKey } from '../../../../p2p/libp2p/device-key.ts';
-import { newIdentity } from '../../../../p2p/libp2p/identity.ts';
-import { isWrapped, readWrapped } from '../../../../p2p/libp2p/wrapped-key.ts';
+import { DeviceKey } from '../../../../p2p/libp2p/keys/device-key.ts';
+import { newIdentity } from '../../../../p2p/libp2p/keys/identity.ts';
+import { isWrapped, readWrapped } from '../../../../p2p/libp2p/keys/wrapped-key.ts';
 import { answering, KEYCHAIN, openersOf, protectionOf, withKeychain } from './openers.ts';
 
 const PASSPHRASE = 'correct horse';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { generateKeyPair } from '@libp2p/crypto/keys';
-import type { DiallerInit } from '../../../../p2p/libp2p/dialler.ts';
-import { Dialler } from '../../../../p2p/libp2p/dialler.ts';
-import { identityOf } from '../../../../p2p/libp2p/identity.ts';
+import type { DiallerInit } from '../../../../p2p/libp2p/dialling/dialler.ts';
+import { Dialler } from '../../../../p2p/libp2p/dialling/dialler.ts';
+import { identityOf } from '../../../../p2p/libp2p/keys/identity.ts';
 import { DIALS_AT_ONCE_MAX, PEER_BOOK_MAX } from '../../../../p2p/libp2p/limits.ts';
 
 test('new addresses are tried at once, not after the back-off', async () => {

@@ -5,7 +5,7 @@ import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock, test } from 'node:test';
-import { writeDurably } from '../../../../p2p/libp2p/durable-file.ts';
+import { writeDurably } from '../../../../p2p/libp2p/keys/durable-file.ts';
 
 test(
   'ST-11 a key or credentials file is durable before it is used',

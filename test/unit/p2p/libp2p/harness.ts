@@ -6,8 +6,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { generateKeyPair } from '@libp2p/crypto/keys';
 import { startHost } from '../../../../p2p/libp2p/host.ts';
 import type { Host, HostInit } from '../../../../p2p/libp2p/host.ts';
-import { identityOf } from '../../../../p2p/libp2p/identity.ts';
-import type { Identity } from '../../../../p2p/libp2p/identity.ts';
+import { identityOf } from '../../../../p2p/libp2p/keys/identity.ts';
+import type { Identity } from '../../../../p2p/libp2p/keys/identity.ts';
 import type { Gate, PeerEvent } from '../../../../p2p/ports.ts';
 import { PATIENCE_MS } from '../../../patience.ts';
 

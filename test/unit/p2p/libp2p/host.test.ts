@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { LARGE_FRAME_BYTES } from '../../../../p2p/libp2p/limits.ts';
 import { FRAME_BYTES } from '../../../../p2p/wire/limits.ts';
-import type { Identity } from '../../../../p2p/libp2p/identity.ts';
+import type { Identity } from '../../../../p2p/libp2p/keys/identity.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { fakeGate, introduce, isConnected, newIdentity, startPeer, until } from './harness.ts';
 import type { Peer } from './harness.ts';

@@ -3,8 +3,8 @@ import { mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DeviceKey } from '../../../../p2p/libp2p/device-key.ts';
-import { type Identity, publicKeyOf } from '../../../../p2p/libp2p/identity.ts';
+import { DeviceKey } from '../../../../p2p/libp2p/keys/device-key.ts';
+import { type Identity, publicKeyOf } from '../../../../p2p/libp2p/keys/identity.ts';
 import { answering } from './openers.ts';
 
 const loadIdentity = async (dir: string): Promise<Identity> => (await DeviceKey.open(dir, answering())).identity;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from 'dns-packet';
 import fc from 'fast-check';
-import { decodeSpoken, encodeAnswer, encodeQuestion } from '../../../../p2p/libp2p/mdns-message.ts';
+import { decodeMdnsMessage, encodeAnswer, encodeQuery } from '../../../../p2p/libp2p/discovery/mdns-message.ts';
 
 const SERVICE = '_rl0123456789ab._udp.local';
 const MEMBER = '12D3KooWEZLqAqeyrJfMBhqcyYmtNqjgcKRk9yAcf2p9bkHXoxpz';
@@ -11,7 +11,7 @@ const ADDRESS = `/ip4/10.0.0.1/tcp/4001/p2p/${MEMBER}`;
 
 test('MB-153 messages are compatible with @libp2p/mdns', () => {
   const question = encode({ type: 'query', questions: [{ name: SERVICE, type: 'PTR' }] });
-  assert.deepEqual(decodeSpoken(SERVICE, question), {
+  assert.deepEqual(decodeMdnsMessage(SERVICE, question), {
     kind: 'question',
     by: '',
     member: undefined,
@@ -25,7 +25,7 @@ test('MB-153 messages are compatible with @libp2p/mdns', () => {
       { name: `x1.${SERVICE}`, type: 'TXT', ttl: 120, data: `dnsaddr=${ADDRESS}` },
     ],
   });
-  assert.deepEqual(decodeSpoken(SERVICE, answer), {
+  assert.deepEqual(decodeMdnsMessage(SERVICE, answer), {
     kind: 'answer',
     by: 'x1',
     member: MEMBER,
@@ -33,7 +33,7 @@ test('MB-153 messages are compatible with @libp2p/mdns', () => {
     texts: [],
   });
 
-  assert.equal(decode(Buffer.from(encodeQuestion(SERVICE, 'x2'))).questions?.[0]?.name, SERVICE);
+  assert.equal(decode(Buffer.from(encodeQuery(SERVICE, 'x2'))).questions?.[0]?.name, SERVICE);
   const [pointer, text] = decode(Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]))).answers ?? [];
   assert.deepEqual(
     [pointer?.type, pointer?.name, text?.type === 'TXT' && String(text.data)],
@@ -48,13 +48,13 @@ test('MB-153 an answer fits into one datagram; other services are ignored', () =
     Array.from({ length: 64 }, () => ADDRESS),
   );
   assert.ok(answer.byteLength <= 1_400);
-  assert.ok((decodeSpoken(SERVICE, answer)?.addresses.length ?? 0) > 4);
-  assert.equal(decodeSpoken('_other._udp.local', answer), undefined);
+  assert.ok((decodeMdnsMessage(SERVICE, answer)?.addresses.length ?? 0) > 4);
+  assert.equal(decodeMdnsMessage('_other._udp.local', answer), undefined);
 });
 
 test('MB-160 a response carries names as well as addresses', () => {
   const texts = ['team=Orchard', 'person=Zoë'];
-  assert.deepEqual(decodeSpoken(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
+  assert.deepEqual(decodeMdnsMessage(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
     kind: 'answer',
     by: 'x2',
     member: MEMBER,
@@ -70,7 +70,7 @@ test('MB-153 decoding arbitrary bytes never throws', () => {
     .map(([at, byte]) => Buffer.from(like).fill(byte, at, at + 1));
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
-      decodeSpoken(SERVICE, bytes);
+      decodeMdnsMessage(SERVICE, bytes);
     }),
     { seed: 1 },
   );

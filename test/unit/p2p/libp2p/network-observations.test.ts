@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import { after, test } from 'node:test';
-import { outcomeOf } from '../../../../p2p/libp2p/dial-failure.ts';
-import type { DialOutcome } from '../../../../p2p/libp2p/dial-failure.ts';
-import { NetworkObservations } from '../../../../p2p/libp2p/network-observations.ts';
+import { outcomeOf } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
+import type { DialOutcome } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
+import { NetworkObservations } from '../../../../p2p/libp2p/dialling/network-observations.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { introduce, isConnected, newIdentity, startPeer, teamOf, until } from './harness.ts';
 
@@ -56,7 +56,7 @@ test('DR-5 observations are bounded, count failures, and end with an admission',
       { key: `k${at}`, member: `m${at}`, addresses: Array.from({ length: 40 }, () => 'a'), byHand: false },
       'refused',
     );
-    encounters.heard(`m${at}`);
+    encounters.discovered(`m${at}`);
     encounters.refused(`m${at}`, 'copy');
     encounters.stranger(`s${at}`);
   }

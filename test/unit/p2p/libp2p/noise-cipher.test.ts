@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { defaultCrypto } from '@libp2p/noise/crypto';
 import { Uint8ArrayList } from 'uint8arraylist';
-import { noiseCipher } from '../../../../p2p/libp2p/noise-cipher.ts';
+import { noiseCipher } from '../../../../p2p/libp2p/tuning/noise-cipher.ts';
 
 const cipher = noiseCipher();
 const key = new Uint8Array(32).map((_, index) => index * 7);

@@ -6,9 +6,9 @@ import type { MessageStream, Upgrader } from '@libp2p/interface';
 import { noise } from '@libp2p/noise';
 import { tcp } from '@libp2p/tcp';
 import { multiaddr } from '@multiformats/multiaddr';
-import { joinedNoise } from '../../../../p2p/libp2p/joined-noise.ts';
+import { coalescingNoise } from '../../../../p2p/libp2p/tuning/coalescing-noise.ts';
 import { silentLogger } from '../../../../p2p/libp2p/log.ts';
-import { shortenPath } from '../../../../p2p/libp2p/noise-path.ts';
+import { installFastPath } from '../../../../p2p/libp2p/tuning/noise-path.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { until } from './harness.ts';
 
@@ -52,12 +52,12 @@ test('WR-13 the fast path is compatible with stock Noise', TIMEOUT, async () => 
     ends: [dialled, come],
     stop,
   } = await rawPair();
-  const [short, stock] = [joinedNoise()(await componentsOf()), noise()(await componentsOf())];
+  const [short, stock] = [coalescingNoise()(await componentsOf()), noise()(await componentsOf())];
   const [a, b] = (await Promise.all([short.secureOutbound(dialled), stock.secureInbound(come)])).map(
     ({ connection }) => connection,
   );
   assert.ok(a && b);
-  assert.ok(shortenPath(dialled, a), 'the pinned libp2p has another shape');
+  assert.ok(installFastPath(dialled, a), 'the pinned libp2p has another shape');
   const sizes = [1, 300, 65_519, 65_520, 1_000_000, 2];
   const said = Buffer.concat(sizes.map((size) => Buffer.from(Uint8Array.from({ length: size }, (_, at) => at % 251))));
   const [atA, atB] = [collect(a), collect(b)];

@@ -1,5 +1,5 @@
 /** Test helpers for unlocking and protecting device keys. */
-import type { KeyOpeners, KeyProtection } from '../../../../p2p/libp2p/device-key.ts';
+import type { KeyOpeners, KeyProtection } from '../../../../p2p/libp2p/keys/device-key.ts';
 
 export const KEYCHAIN = 'keychain';
 /** A low cost, because the tests derive a key over a hundred times. */

@@ -1,8 +1,8 @@
 /** Pairing over real connections on 127.0.0.1, with a user who decides immediately, later or never. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { askToBeLetIn } from '../../../../p2p/libp2p/pairing.ts';
-import type { Asked, PairingDesk, PairingEnd } from '../../../../p2p/libp2p/pairing.ts';
+import { requestPairing } from '../../../../p2p/libp2p/joining/pairing.ts';
+import type { PairingPrompt, PairingApprover, PairingEnd } from '../../../../p2p/libp2p/joining/pairing.ts';
 import type { Refusal } from '../../../../p2p/pairing/messages.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { newIdentity, quiet, startPeer, until } from './harness.ts';
@@ -11,7 +11,7 @@ import type { Peer } from './harness.ts';
 const OFFER = { team: 'Orchard', person: 'Anna Berg' };
 const BEN = { name: 'Workshop', person: 'Ben Ito' };
 
-function deskThat(decide: PairingDesk['decide'], refusal?: Refusal): PairingDesk & { readonly ends: string[] } {
+function deskThat(decide: PairingApprover['decide'], refusal?: Refusal): PairingApprover & { readonly ends: string[] } {
   const ends: string[] = [];
   return { ends, decide, begin: () => refusal, end: (_, outcome) => void ends.push(outcome) };
 }
@@ -22,7 +22,7 @@ async function ask(
 ): Promise<{ readonly end: PairingEnd; readonly digest: Uint8Array | undefined }> {
   let digest: Uint8Array | undefined;
   const neighbour = { member: id, addresses: host.addresses() };
-  const end = await askToBeLetIn({
+  const end = await requestPairing({
     identity: await newIdentity(),
     neighbour,
     asker: BEN,
@@ -36,9 +36,9 @@ async function ask(
 test('SC-160 SC-165 a member accepts pairing requests only while pairing is enabled', TIMEOUT, async () => {
   const member = await startPeer(new Set());
   assert.deepEqual(await ask(member), { end: { kind: 'closed' }, digest: undefined });
-  const shown: Asked[] = [];
+  const shown: PairingPrompt[] = [];
   const desk = deskThat(async (asked) => (shown.push(asked) === 1 ? 'link' : undefined));
-  const close = await member.host.openDoor(OFFER, desk);
+  const close = await member.host.acceptPairing(OFFER, desk);
   const welcome = await ask(member);
   assert.deepEqual(welcome.end, { kind: 'invited', invite: 'link' });
   assert.deepEqual([shown[0]?.digest, shown[0]?.name, shown[0]?.person], [welcome.digest, BEN.name, BEN.person]);
@@ -51,7 +51,7 @@ test('SC-160 SC-165 a member accepts pairing requests only while pairing is enab
 
 test('SC-163 a second device is refused as busy', TIMEOUT, async () => {
   const member = await startPeer(new Set());
-  await member.host.openDoor(
+  await member.host.acceptPairing(
     OFFER,
     deskThat(async () => 'link', 'busy'),
   );
@@ -66,7 +66,7 @@ test('SC-163 a request is withdrawn when its device disconnects', TIMEOUT, async
     isAsked = true;
     return new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('gone'))));
   });
-  await member.host.openDoor(OFFER, desk);
+  await member.host.acceptPairing(OFFER, desk);
   const leaving = new AbortController();
   const asking = ask(member, leaving.signal);
   await until(() => isAsked, 'its person is asked');

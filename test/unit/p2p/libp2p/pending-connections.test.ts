@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { multiaddr } from '@multiformats/multiaddr';
-import type { Arrival } from '../../../../p2p/libp2p/pending-connections.ts';
-import { PendingConnections } from '../../../../p2p/libp2p/pending-connections.ts';
+import type { Arrival } from '../../../../p2p/libp2p/connections/pending-connections.ts';
+import { PendingConnections } from '../../../../p2p/libp2p/connections/pending-connections.ts';
 
 const ROOM = 8;
 const isMembers = (host: string): boolean => host === '10.0.0.1' || host === '10.0.0.11';
@@ -20,7 +20,7 @@ function roomFor(): {
     const arrival = new EventTarget() as unknown as Arrival & { abort: () => void };
     Object.assign(arrival, { remoteAddr: multiaddr(`/ip4/${host}/tcp/${1000 + at}`), abort: () => out.push(name) });
     at += 1;
-    return { isIn: arrivals.came(arrival) };
+    return { isIn: arrivals.add(arrival) };
   };
   return { arrivals, knock, out };
 }

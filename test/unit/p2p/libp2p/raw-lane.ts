@@ -1,8 +1,8 @@
 /** A manually driven lane on the dialling side, opened up to the hellos. */
 import type { Connection, Stream } from '@libp2p/interface';
-import { frameHeader, FrameReader } from '../../../../p2p/libp2p/frame-reader.ts';
-import { LANE_PROTOCOLS } from '../../../../p2p/libp2p/links.ts';
-import { TeamProof } from '../../../../p2p/libp2p/team-proof.ts';
+import { frameHeader, FrameReader } from '../../../../p2p/libp2p/framing/frame-reader.ts';
+import { LANE_PROTOCOLS } from '../../../../p2p/libp2p/connections/links.ts';
+import { TeamProof } from '../../../../p2p/libp2p/connections/team-proof.ts';
 import type { Lane } from '../../../../p2p/ports.ts';
 
 export interface RawLane {
@@ -22,9 +22,9 @@ export async function openRawLane(
   const raw = rawLane(await connection.newStream(LANE_PROTOCOLS[lane]));
   const proof = new TeamProof(secret, { dialler: self, listener: connection.remotePeer.toString() }, 'dialler');
   if (proof.opening !== undefined) raw.say(proof.opening);
-  const { state, say } = proof.take(await raw.next());
-  if (state !== 'proven' || say === undefined) throw new Error('the listener is of another team');
-  raw.say(say);
+  const { state, send } = proof.take(await raw.next());
+  if (state !== 'proven' || send === undefined) throw new Error('the listener is of another team');
+  raw.say(send);
   return raw;
 }
 

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
-import { networkOf } from '../../../../p2p/libp2p/addresses.ts';
-import { Links } from '../../../../p2p/libp2p/links.ts';
+import { networkOf } from '../../../../p2p/libp2p/dialling/addresses.ts';
+import { Links } from '../../../../p2p/libp2p/connections/links.ts';
 import { fakeGate, quiet } from './harness.ts';
 
 const ROOM = 4;

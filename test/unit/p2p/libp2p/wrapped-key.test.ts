@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { isWrapped, keychainLock, passphraseLock, readWrapped } from '../../../../p2p/libp2p/wrapped-key.ts';
-import type { Unwrapped } from '../../../../p2p/libp2p/wrapped-key.ts';
+import { isWrapped, keychainLock, passphraseLock, readWrapped } from '../../../../p2p/libp2p/keys/wrapped-key.ts';
+import type { Unwrapped } from '../../../../p2p/libp2p/keys/wrapped-key.ts';
 
 const CHEAP = { log2N: 10, r: 1, p: 1 };
 const PLAIN = new Uint8Array([8, 1, 18, 64, 5, 6, 7]);

@@ -337,7 +337,7 @@ function detectorAfter(happened: readonly Happened[], silence?: Silence): Failur
   for (const [when, what, heartbeat = 0] of happened) {
     if (what === 'answered' || what === 'answered late') detector.answered('ada', what === 'answered', when);
     else if (what === 'lost by somebody') detector.rumoured('ada', heartbeat, when);
-    else if (what === 'contradicted') detector.contradicted('ada', heartbeat);
+    else if (what === 'contradicted') detector.refute('ada', heartbeat);
     else detector[what]('ada', when);
   }
   return detector;

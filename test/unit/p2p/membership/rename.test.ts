@@ -1,7 +1,7 @@
 /** MB-34: renaming a running member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { RENAMINGS_A_BOOT } from '../../../../p2p/bounds.ts';
+import { RENAMES_PER_BOOT } from '../../../../p2p/bounds.ts';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
 import { MEMBER_ROW } from '../../../../p2p/membership/local-member.ts';
@@ -57,7 +57,7 @@ test('MB-34 impossible names and endless renaming are refused', () => {
   node.start(NOW);
   assert.equal(rename(node, 'x'.repeat(129)).outcome?.kind, 'bad-request');
   assert.equal(rename(node, 'Ada', '\u202eannA').outcome?.kind, 'bad-request');
-  for (let change = 0; change < RENAMINGS_A_BOOT; change += 1)
+  for (let change = 0; change < RENAMES_PER_BOOT; change += 1)
     assert.equal(rename(node, `Ada ${change}`).outcome?.kind, 'renamed');
   const last = node.core.team.roster.get('ada');
   assert.equal(rename(node, 'one more').outcome?.kind, 'overloaded');

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { union } from '../../../../p2p/causality/causal-context.ts';
 import { contextToken, readToken, sealOf } from '../../../../p2p/causality/context-token.ts';
 import { decodeObject } from '../../../../p2p/causality/object-codec.ts';
-import { STAMP_MAX, STAMP_TOLD_MAX, stampOfWall } from '../../../../p2p/causality/stamp.ts';
+import { STAMP_MAX, CLIENT_STAMP_MAX, stampOfWall } from '../../../../p2p/causality/stamp.ts';
 import type { BackupSibling, Command, ExportOutcome, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import type { BucketSettings } from '../../../../p2p/types.ts';
@@ -173,8 +173,8 @@ test('BK-13 the highest importable stamp leaves room above it', () => {
     } as Command;
   };
   const kept = (): readonly number[] =>
-    [...sim.members.keys()].flatMap((name) => stored(sim, name).map(({ stamp }) => (stamp ?? 0) - STAMP_TOLD_MAX));
-  const [older, newer] = [at(1, STAMP_TOLD_MAX + 3), at(2, STAMP_MAX)];
+    [...sim.members.keys()].flatMap((name) => stored(sim, name).map(({ stamp }) => (stamp ?? 0) - CLIENT_STAMP_MAX));
+  const [older, newer] = [at(1, CLIENT_STAMP_MAX + 3), at(2, STAMP_MAX)];
   const written = (count: number, superseded = 0): Outcome => ({
     kind: 'imported',
     written: count,

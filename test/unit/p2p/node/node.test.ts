@@ -28,9 +28,9 @@ test('CV-1 a context with invented counters does not swallow later writes', () =
 
 test('CV-1 dropping a key renews the actor only if it wrote the key', () => {
   const mint = new DotAllocator(testNode().core.kernel);
-  mint.gaveAway({ upper: new Map([['other', 9]]), except: [] });
+  mint.keyDropped({ upper: new Map([['other', 9]]), except: [] });
   assert.equal(mint.mint(1, [EMPTY_CONTEXT]).actor, 'epoch');
-  mint.gaveAway({ upper: new Map([['epoch', 1]]), except: [] });
+  mint.keyDropped({ upper: new Map([['epoch', 1]]), except: [] });
   assert.notEqual(mint.mint(2, [EMPTY_CONTEXT]).actor, 'epoch');
 });
 

@@ -25,11 +25,11 @@ test('AC-23 memory for a reply is reserved first, and other replies wait', () =>
   for (const name of ['b1', 'b2', 'b3', 'b4']) take('ben', name, 40);
   take('cleo', 'c1', 40);
   assert.deepEqual(names(), ['b1', 'b2', 'c1'], 'another peer has room of its own');
-  given.get('b1')?.is(10);
+  given.get('b1')?.resize(10);
   assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3'], 'what it holds is known to be less');
   given.get('b2')?.end();
   given.get('b2')?.end();
-  given.get('b2')?.is(90);
+  given.get('b2')?.resize(90);
   assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3', 'b4'], 'once');
 });
 
@@ -39,7 +39,7 @@ test('AC-23 a single reply always fits, and counts with its actual size', () => 
   take('ben', 'small', 1);
   assert.deepEqual(names(), ['large']);
   given.get('large')?.end();
-  given.get('small')?.is(101);
+  given.get('small')?.resize(101);
   take('ben', 'next', 1);
   assert.deepEqual(names(), ['large', 'small']);
 });

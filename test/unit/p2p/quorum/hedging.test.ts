@@ -35,7 +35,7 @@ function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {
     isHedged: false,
   };
   const hedging = new Hedging<typeof request>(kernel, team, {
-    ask: (_, { member, standsFor }) => asked.push(`${member} for ${standsFor}`),
+    send: (_, { member, standsFor }) => asked.push(`${member} for ${standsFor}`),
     hedged: () => undefined,
     evaluate: () => undefined,
     wantsAll,

@@ -90,7 +90,7 @@ test('AE-40 a turn that is over does not begin again', () => {
   const turns = new ExchangeTurns(lab.core('ada').kernel, 'ada');
   assert.ok(turns.serve('ben'));
   lab.run(3_000);
-  turns.heard('ben', false);
+  turns.extend('ben', false);
   assert.ok(!turns.isBusy, 'an answer to another question came from the same member');
 });
 
@@ -115,7 +115,7 @@ test('AE-40 answers to hints keep no turn of their target open', () => {
   assert.ok(turns.serve('ben'));
   for (const isAnswer of [false, true]) {
     lab.run(1_500);
-    turns.heard('ben', isAnswer);
+    turns.extend('ben', isAnswer);
   }
   lab.run(1_000);
   assert.ok(!turns.isBusy);

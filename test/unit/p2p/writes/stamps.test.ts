@@ -10,14 +10,14 @@ import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { contextToken, readToken } from '../../../../p2p/causality/context-token.ts';
 import { EMPTY_OBJECT, merge, write, writeLatest } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
-import { STAMP_MAX, STAMP_TOLD_MAX, STAMPS_A_MS } from '../../../../p2p/causality/stamp.ts';
+import { STAMP_MAX, CLIENT_STAMP_MAX, STAMPS_PER_MS } from '../../../../p2p/causality/stamp.ts';
 import { encodeBucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import type { KeyRef, Resolution } from '../../../../p2p/types.ts';
 import { testNode } from '../node/test-node.ts';
 
 const WALL_MS = Date.UTC(2026, 5, 1);
-const AHEAD = (WALL_MS + 30 * 86_400_000) * STAMPS_A_MS;
+const AHEAD = (WALL_MS + 30 * 86_400_000) * STAMPS_PER_MS;
 const NOW = { nowMs: 1_000, wallMs: WALL_MS };
 
 function nodeOf(resolution: Resolution, others: readonly string[] = []): Node {
@@ -119,10 +119,10 @@ test('CV-19 a context with an impossible stamp is refused', () => {
   const node = nodeOf('lww');
   const ref = node.core.team.keyRef('b', 'k');
   const forged = (stamp: number): string => forgedToken(node, ref, stamp);
-  for (const stamp of [Number.MAX_SAFE_INTEGER, STAMP_MAX, STAMP_TOLD_MAX + 1])
+  for (const stamp of [Number.MAX_SAFE_INTEGER, STAMP_MAX, CLIENT_STAMP_MAX + 1])
     assert.deepEqual(readToken(ref, forged(stamp), node.core.team.seal), { kind: 'malformed' });
 
-  const first = put(node, undefined, forged(STAMP_TOLD_MAX));
+  const first = put(node, undefined, forged(CLIENT_STAMP_MAX));
   const object = { context: { upper: new Map([['epoch', 1]]), except: [] }, siblings: first.siblings };
   const second = put(node, encodeObject(object), first.context);
   assert.ok(
@@ -155,7 +155,7 @@ test('CV-19 an object with an impossible stamp is malformed', () => {
       .finish();
   assert.equal(decodeObject(at(STAMP_MAX)).siblings[0]?.stamp, STAMP_MAX);
   assert.throws(() => decodeObject(at(STAMP_MAX + 1)), MalformedError);
-  assert.ok(STAMP_MAX < Number.MAX_SAFE_INTEGER && STAMP_TOLD_MAX < STAMP_MAX);
+  assert.ok(STAMP_MAX < Number.MAX_SAFE_INTEGER && CLIENT_STAMP_MAX < STAMP_MAX);
 });
 
 test('LW-7 a row says when a late retry may replace it', () => {

@@ -44,7 +44,7 @@ test('SH-10 an import into a new folder coalesces folder refreshes', async (cont
   const handlers: ((event: ApiEvent) => void)[] = [];
   let asked = 0;
   const { app } = await openApp(context, {
-    onLink: () => undefined,
+    onConnection: () => undefined,
     onEvent: (handler: (event: ApiEvent) => void) => void handlers.push(handler),
     buckets: () => ((asked += 1), Promise.resolve({ buckets: asked === 1 ? [] : ['inventory'] })),
   });
@@ -58,7 +58,7 @@ test('SH-10 an import into a new folder coalesces folder refreshes', async (cont
 test('WN-153 a partial folder listing is fetched again', async (context) => {
   const pages = [{ buckets: [], partial: [0, 1] }, { buckets: ['notes'] }];
   const { app } = await openApp(context, {
-    onLink: () => undefined,
+    onConnection: () => undefined,
     onEvent: () => undefined,
     status: () =>
       Promise.resolve({
@@ -81,7 +81,7 @@ test('WN-153 a partial folder listing is fetched again', async (context) => {
 
 test('WN-153 a device with records never shows a team without folders', async (context) => {
   const { app } = await openApp(context, {
-    onLink: () => undefined,
+    onConnection: () => undefined,
     onEvent: () => undefined,
     status: () =>
       Promise.resolve({
@@ -113,7 +113,7 @@ test('PH-2 PH-5 a phone makes only allowed calls and renews its key', async (con
     transfers: { owed: 0 },
   };
   const { app, asked } = await openApp(context, {
-    onLink: () => undefined,
+    onConnection: () => undefined,
     onEvent: () => undefined,
     status: () => Promise.resolve(status),
     members: () => Promise.resolve([]),

@@ -80,7 +80,7 @@ function keysIn(text: string): readonly string[] {
 /** The keys that a help group lists, including alternatives after "also". */
 function toldIn(title: string): readonly string[] {
   const rows = SHORTCUTS.find((group) => group.title === title)?.rows ?? assert.fail(title);
-  return rows.flatMap(({ keys, words }) => [...keys, ...(/also (.+)$/.exec(words)?.[1]?.split(' ') ?? [])]);
+  return rows.flatMap(({ keys, description }) => [...keys, ...(/also (.+)$/.exec(description)?.[1]?.split(' ') ?? [])]);
 }
 
 test('FM-8 every key that a view handles is in the help', () => {
@@ -123,10 +123,10 @@ function appAt(route: Route, over: Partial<CommandApp> = {}) {
         `${what} ${args.map((arg) => (typeof arg === 'object' ? (arg as { screen: string }).screen : String(arg))).join(' ')}`,
       );
   const app = {
-    actions: { now: [] },
+    actions: { available: [] },
     buckets: ['notes', 'stock'],
     router: { route, go: tell('go') },
-    overlays: { show: tell('show'), showNewKey: tell('new'), showBack: (bucket: string) => tell('back')(bucket) },
+    overlays: { show: tell('show'), showNewKey: tell('new'), showRestore: (bucket: string) => tell('back')(bucket) },
     theme: { choice: 'system', set: tell('theme') },
     status: null,
     ...over,
@@ -172,8 +172,8 @@ test("FM-8 every shortcut's command exists in the palette", () => {
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');
   for (const { title, rows } of SHORTCUTS) {
-    for (const { command, words } of rows)
-      if (command !== undefined) assert.ok(known.has(command), `${title}: ${words} → ${command}`);
+    for (const { command, description } of rows)
+      if (command !== undefined) assert.ok(known.has(command), `${title}: ${description} → ${command}`);
   }
 });
 
@@ -183,7 +183,7 @@ test('FM-8 a view offers its actions while it is open', () => {
   const run = (): void => undefined;
   const takeBack = actions.offer([{ id: 'a', label: 'A', detail: '', run, can: () => can }]);
   const other = actions.offer([{ id: 'b', label: 'B', detail: '', run }]);
-  const ids = (): string[] => actions.now.map(({ id }) => id);
+  const ids = (): string[] => actions.available.map(({ id }) => id);
   assert.deepEqual(ids(), ['b', 'a']);
   can = false;
   assert.deepEqual(ids(), ['b']);

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { piecesOf, type Piece } from '../../../../renderer/features/notes/pieces.ts';
-import { CONTENTS, pageOf, pagesByName, titled } from '../../../../renderer/app/help/guide-pages.ts';
+import { CONTENTS, pageOf, pagesByName, splitTitle } from '../../../../renderer/app/help/guide-pages.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../docs/guide');
 const pages = pagesByName(
@@ -22,13 +22,13 @@ function linksIn(parts: readonly (Piece | string)[]): readonly string[] {
 }
 
 test('WN-225 the contents of the guide lead to each of its pages', () => {
-  const led = linksIn(piecesOf(titled(pages.get(CONTENTS) ?? '').body)).map(pageOf);
+  const led = linksIn(piecesOf(splitTitle(pages.get(CONTENTS) ?? '').body)).map(pageOf);
   assert.deepEqual([...new Set(led)].sort(), [...pages.keys()].filter((name) => name !== CONTENTS).sort());
 });
 
 test('WN-225 a page of the guide has a title, and text without pictures', () => {
   for (const [name, text] of pages) {
-    const { title, body } = titled(text);
+    const { title, body } = splitTitle(text);
     assert.match(title, /^[A-Z][^#]+$/, name);
     assert.doesNotMatch(body, /!\[/, name);
   }

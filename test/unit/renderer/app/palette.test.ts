@@ -22,7 +22,7 @@ async function ask(query: string, search: Api['search']): Promise<InstanceType<t
     recent: { of: () => [] },
     router: { route: { screen: 'keys' } },
     status: null,
-    actions: { now: [] },
+    actions: { available: [] },
     theme: { current: 'light', choice: 'light' },
     desktop: {},
     isPhone: false,
@@ -35,8 +35,8 @@ async function ask(query: string, search: Api['search']): Promise<InstanceType<t
 
 const says = async (query: string, search: Api['search'], words: RegExp): Promise<void> => {
   const palette = await ask(query, search);
-  assert.equal(palette.said, 'Searching…');
-  await soon(() => Promise.resolve().then(() => assert.match(palette.said, words)));
+  assert.equal(palette.statusText, 'Searching…');
+  await soon(() => Promise.resolve().then(() => assert.match(palette.statusText, words)));
   palette.close();
 };
 
@@ -55,7 +55,7 @@ test('WN-140 "nothing found" appears only after a successful search', async () =
   const asked = Promise.withResolvers<undefined>();
   const palette = await ask('Heizkeller', () => (asked.resolve(undefined), new Promise(() => undefined)));
   await asked.promise;
-  assert.equal(palette.said, 'Searching…');
+  assert.equal(palette.statusText, 'Searching…');
   palette.close();
 });
 

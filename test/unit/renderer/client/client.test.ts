@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClientFrame } from '../../../../main/contract/index.ts';
 import { CALL_TIMEOUT_MS, connect } from '../../../../renderer/client/client.ts';
-import { isElsewhere, lostWords } from '../../../../renderer/client/lost-words.ts';
+import { isRemotePage, connectionLostText } from '../../../../renderer/client/connection-text.ts';
 
 test('WN-13 calls reach the member and fail when it is lost', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
@@ -23,7 +23,7 @@ test('WN-13 calls reach the member and fail when it is lost', async (t) => {
   const unanswered = client.members({});
   port1.close();
   await assert.rejects(unanswered, { code: 'ENGINE_UNREACHABLE', message: 'Ringleaf has stopped on this computer.' });
-  client.explainLoss(() => lostWords({ phone: { name: 'Ada’s phone' }, name: 'Front desk' }));
+  client.setLossMessage(() => connectionLostText({ phone: { name: 'Ada’s phone' }, name: 'Front desk' }));
   await assert.rejects(client.members({}), { message: 'Front desk is not reached.' });
 });
 
@@ -79,8 +79,11 @@ test('WN-13 an oversized call is rejected and the connection stays open', async 
 test('PH-11 a phone without a status reports the computer as unreachable', () => {
   const page = (address: string): URL => new URL(address);
   for (const here of ['http://127.0.0.1:40001', 'http://localhost:40001', 'http://[::1]:40001', 'app://ringleaf/']) {
-    assert.equal(isElsewhere(page(here)), false, here);
-    assert.equal(lostWords(null, page(here)), 'Ringleaf has stopped on this computer.');
+    assert.equal(isRemotePage(page(here)), false, here);
+    assert.equal(connectionLostText(null, page(here)), 'Ringleaf has stopped on this computer.');
   }
-  assert.equal(lostWords(null, page('http://192.168.1.20:40001')), 'The computer with your notes is not reached.');
+  assert.equal(
+    connectionLostText(null, page('http://192.168.1.20:40001')),
+    'The computer with your notes is not reached.',
+  );
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ServerFrame } from '../../../../main/contract/index.ts';
-import { openLink } from '../../../../renderer/client/connection.ts';
+import { openConnection } from '../../../../renderer/client/connection.ts';
 
 test('WN-18 the window acknowledges received events', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
@@ -14,7 +14,7 @@ test('WN-18 the window acknowledges received events', async (t) => {
   });
   const frames: ServerFrame[] = [];
   const states: string[] = [];
-  openLink({ onFrame: (frame) => frames.push(frame), onState: (state) => states.push(state) });
+  openConnection({ onFrame: (frame) => frames.push(frame), onState: (state) => states.push(state) });
   page.dispatchEvent(
     Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
   );

@@ -1,7 +1,7 @@
 /** The WebSocket connection on a phone that sleeps or loses its key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openLink } from '../../../../renderer/client/connection.ts';
+import { openConnection } from '../../../../renderer/client/connection.ts';
 
 class FakeSocket {
   static readonly OPEN = 1;
@@ -36,7 +36,7 @@ function openPage() {
     window: Object.assign(new EventTarget(), { location }),
   });
   const states: string[] = [];
-  openLink({ onFrame: () => undefined, onState: (state) => states.push(state) });
+  openConnection({ onFrame: () => undefined, onState: (state) => states.push(state) });
   const lookAgain = (): void => void document.dispatchEvent(new Event('visibilitychange'));
   return { states, lookAgain };
 }

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { connect } from '../../../../renderer/client/client.ts';
-import { dialFirst, firstQuestions } from '../../../../renderer/client/preconnect.ts';
-import type { LinkState } from '../../../../renderer/client/connection.ts';
+import { preconnect, startupRequests } from '../../../../renderer/client/preconnect.ts';
+import type { ConnectionState } from '../../../../renderer/client/connection.ts';
 import { NO_KEY_CODE } from '../../../../renderer/client/phone-code.ts';
 
 interface Sent {
@@ -58,14 +58,14 @@ const FIRST_ROWS = { bucket: 'stock', limit: 200, here: true } as const;
 
 /** Like the window, fetches rows as soon as the connection is open. */
 function openWindow(): {
-  readonly states: LinkState[];
+  readonly states: ConnectionState[];
   readonly rows: Promise<unknown>[];
   readonly client: ReturnType<typeof connect>;
 } {
   const client = connect();
-  const states: LinkState[] = [];
+  const states: ConnectionState[] = [];
   const rows: Promise<unknown>[] = [];
-  client.onLink((state) => {
+  client.onConnection((state) => {
     states.push(state);
     if (state === 'open') rows.push(client.keys(FIRST_ROWS));
   });
@@ -73,7 +73,7 @@ function openWindow(): {
 }
 
 test('WN-231 a response that arrived early is delivered to the first call', async () => {
-  dialFirst();
+  preconnect();
   const socket = FakeSocket.last;
   socket.open();
   const asked = socket.sent.find(({ call }) => call === 'keys');
@@ -96,7 +96,7 @@ test('WN-231 a response that arrived early is delivered to the first call', asyn
 });
 
 test('WN-231 a pending request is not sent twice', async () => {
-  dialFirst();
+  preconnect();
   const socket = FakeSocket.last;
   const { rows } = openWindow();
   socket.open();
@@ -107,7 +107,7 @@ test('WN-231 a pending request is not sent twice', async () => {
 });
 
 test('WN-231 a socket that was lost is dialled again', async () => {
-  dialFirst();
+  preconnect();
   const lost = FakeSocket.last;
   lost.onclose?.({ code: 1_006 });
   const { rows } = openWindow();
@@ -121,7 +121,7 @@ test('WN-231 a socket that was lost is dialled again', async () => {
 });
 
 test('WN-231 a phone with an invalid key connects only once', async () => {
-  dialFirst();
+  preconnect();
   const turnedAway = FakeSocket.last;
   turnedAway.onclose?.({ code: NO_KEY_CODE });
   const { states } = openWindow();
@@ -132,7 +132,7 @@ test('WN-231 a phone with an invalid key connects only once', async () => {
 
 test('WN-231 the prefetched bucket is the one in the URL', () => {
   const bucketsIn = (hash: string): unknown[] =>
-    firstQuestions(hash).flatMap(({ call, params }) =>
+    startupRequests(hash).flatMap(({ call, params }) =>
       call === 'keys' ? [(params as { readonly bucket: string }).bucket] : [],
     );
   assert.deepEqual(['#/keys/a%20b/c', '#/keys', '#/team', '', '#/keys/%'].map(bucketsIn), [['a b'], [], [], [], []]);

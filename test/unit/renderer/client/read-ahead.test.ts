@@ -20,7 +20,7 @@ function setUp() {
 
 test('WN-230 a record is fetched once, on mouse-down', async () => {
   const { asked, client, ahead } = setUp();
-  ahead.begin(client, NAME, 0);
+  ahead.prefetch(client, NAME, 0);
   assert.deepEqual(asked, [{ ...NAME, here: true }]);
   const reader = ahead.reader(client, NAME, 80);
   assert.equal((await reader.get({ ...NAME, here: true })).context, '1');
@@ -30,11 +30,11 @@ test('WN-230 a record is fetched once, on mouse-down', async () => {
 
 test('WN-230 a prefetch that may be stale is discarded', async () => {
   const { client, ahead } = setUp();
-  ahead.begin(client, NAME, 0);
+  ahead.prefetch(client, NAME, 0);
   ahead.drop();
   assert.equal((await ahead.reader(client, NAME, 80).get(NAME)).context, '2', 'something was written');
-  ahead.begin(client, NAME, 0);
+  ahead.prefetch(client, NAME, 0);
   assert.equal((await ahead.reader(client, NAME, 5_000).get(NAME)).context, '4', 'the press led nowhere');
-  ahead.begin(client, NAME, 0);
+  ahead.prefetch(client, NAME, 0);
   assert.equal((await ahead.reader(client, { ...NAME, key: 'other' }, 80).get(NAME)).context, '6');
 });

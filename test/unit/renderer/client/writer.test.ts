@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { whoWrote } from '../../../../main/formats/who-wrote.ts';
+import { formatAuthor } from '../../../../main/formats/author.ts';
 import {
-  devicesWords,
+  devicesText,
   writerAt,
   writerBy,
   writerOf,
   writerShort,
   writersShort,
-  writersWords,
-  writerWords,
+  writersText,
+  writerText,
   type Writer,
 } from '../../../../renderer/client/writer.ts';
 
@@ -21,7 +21,7 @@ const nas: Writer = { memberId: 'member-nas', device: 'NAS', person: null };
 const gone: Writer = { memberId: 'member-12345678', device: '', person: null };
 
 test('WN-40 a writer is person and device, or unknown', () => {
-  assert.deepEqual([anna, nas, gone].map(writerWords), [
+  assert.deepEqual([anna, nas, gone].map(writerText), [
     'Anna Berg on Front desk laptop',
     'NAS',
     'a device not known here (…12345678)',
@@ -45,20 +45,20 @@ test('WN-40 several writers never look alike', () => {
     writersShort([anna, { memberId: 'x', device: 'Anna Berg', person: null }]),
     'Anna Berg on Front desk laptop and Anna Berg (…x)',
   );
-  assert.equal(writersWords([anna, nas, gone, annaToo], 3), 'Anna Berg on Front desk laptop, NAS and 2 more');
+  assert.equal(writersText([anna, nas, gone, annaToo], 3), 'Anna Berg on Front desk laptop, NAS and 2 more');
   assert.equal(writersShort([]), 'unknown');
 });
 
 test('WN-40 the device list omits writers without a person', () => {
-  assert.equal(devicesWords([anna]), 'on Front desk laptop');
-  assert.equal(devicesWords([anna, annaToo, anna]), 'on Front desk laptop and Workshop');
-  assert.equal(devicesWords([nas, gone]), '');
+  assert.equal(devicesText([anna]), 'on Front desk laptop');
+  assert.equal(devicesText([anna, annaToo, anna]), 'on Front desk laptop and Workshop');
+  assert.equal(devicesText([nas, gone]), '');
 });
 
 test('WN-40 the command line names writers as the window does', () => {
   for (const writer of [anna, annaToo, nas])
-    assert.equal(whoWrote({ id: writer.memberId, name: writer.device, person: writer.person }), writerWords(writer));
-  assert.equal(whoWrote({ id: 'm', name: '', person: null }), 'm');
+    assert.equal(formatAuthor({ id: writer.memberId, name: writer.device, person: writer.person }), writerText(writer));
+  assert.equal(formatAuthor({ id: 'm', name: '', person: null }), 'm');
 });
 
 test('WN-40 two writers never get the same name', () => {
@@ -73,7 +73,7 @@ test('WN-40 two writers never get the same name', () => {
   );
   fc.assert(
     fc.property(writers, (all) => {
-      for (const words of [writersShort, writersWords]) {
+      for (const words of [writersShort, writersText]) {
         // If two writers had the same name, swapping them would not change the text.
         for (const [at] of all.entries()) {
           for (let other = at + 1; other < all.length; other += 1) {

@@ -16,9 +16,12 @@ test('WN-167 empty folders are left out, and rechecked only after changes', asyn
     keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)),
   });
   const all = ['full', 'empty', 'away', 'stale'];
-  assert.deepEqual([folders.of(all), await folders.look(all), folders.of(all)], [all, true, ['full', 'away', 'stale']]);
   assert.deepEqual(
-    [await folders.look(all), asked.slice(4)],
+    [folders.of(all), await folders.check(all), folders.of(all)],
+    [all, true, ['full', 'away', 'stale']],
+  );
+  assert.deepEqual(
+    [await folders.check(all), asked.slice(4)],
     [false, ['away', 'stale']],
     'and those that nobody could tell of',
   );
@@ -26,7 +29,7 @@ test('WN-167 empty folders are left out, and rechecked only after changes', asyn
   assert.deepEqual(folders.of(all), all);
   folders.forget('full');
   pages['full'] = { keys: [] };
-  assert.deepEqual([await folders.look(all), folders.of(all)], [true, ['empty', 'away', 'stale']]);
+  assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away', 'stale']]);
   pages['stale'] = { keys: [] };
-  assert.deepEqual([await folders.look(all), folders.of(all)], [true, ['empty', 'away']], 'the others are back');
+  assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away']], 'the others are back');
 });

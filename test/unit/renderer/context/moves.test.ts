@@ -67,7 +67,7 @@ function setUp(start: Readonly<Record<string, ReadResult>>) {
       router,
       beginBucket: () => Promise.resolve(),
       refreshBuckets: () => Promise.resolve(),
-      made,
+      createdFolders: made,
     } as unknown as ConstructorParameters<typeof Moves>[0],
     (_kind, words, undo) => void told.push({ words, undo }),
   );
@@ -86,7 +86,7 @@ const file = (bucket: string, key: string) => ({ bucket, key, isFolder: false })
 test('WN-163 a record gets another title and stays open', async () => {
   const { moves, living, router } = setUp({ 'b/a': one('1'), 'b/x': one('2') });
   const isMoving = (): boolean[] => ['a', 'x'].map((key) => moves.isMoving({ bucket: 'b', key }));
-  const gone = moves.go(file('b', 'a'), { bucket: 'b', key: 'c' });
+  const gone = moves.move(file('b', 'a'), { bucket: 'b', key: 'c' });
   assert.deepEqual(isMoving(), [true, false]);
   assert.equal(await gone, true);
   assert.deepEqual(isMoving(), [false, false]);
@@ -102,13 +102,13 @@ test('WN-163 a record gets another title and stays open', async () => {
 test('WN-163 a title that only offline devices may hold counts as free', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1') });
   world.isElsewhere = (key) => key === 'c';
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
   assert.deepEqual(living(), { 'b/c': ['1'] });
 });
 
 test('WN-163 a taken title is refused, and both records stay', async () => {
   const { moves, living } = setUp({ 'b/a': one('1'), 'b/x': one('2') });
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'x' }), false);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'x' }), false);
   assert.match(moves.error ?? '', /taken/);
   assert.deepEqual(living(), { 'b/a': ['1'], 'b/x': ['2'] });
 });
@@ -117,14 +117,14 @@ test('WN-163 siblings move with their record', async () => {
   const { moves, living } = setUp({
     'b/a': { ...reading([json('ada:1', 1), json('bo:1', 2)], json('r:1', 0)), context: 'c ada:1 bo:1' },
   });
-  await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' });
+  await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' });
   assert.deepEqual(living(), { 'b/c': ['1', '2'] });
 });
 
 test('WN-163 a folder moves with its contents, but never into itself', async () => {
   const { moves, living } = setUp({ 'b/f/1': one('1'), 'b/f/g/2': one('2'), 'b/fig': one('3') });
-  assert.equal(await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'f/h/' }), false);
-  assert.equal(await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'd', key: 'h/' }), true);
+  assert.equal(await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'f/h/' }), false);
+  assert.equal(await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'd', key: 'h/' }), true);
   assert.deepEqual(living(), { 'b/fig': ['3'], 'd/h/1': ['1'], 'd/h/g/2': ['2'] });
 });
 
@@ -133,13 +133,13 @@ test('WN-163 a folder moves in the background', async () => {
   const { moves, living, told, router } = setUp({ ...start, 'b/a': one('a') });
   Object.assign(router, { route: { screen: 'keys', bucket: 'b', key: 'f/39' } });
   const folder = { bucket: 'b', key: 'f/', isFolder: true };
-  moves.ask(folder);
-  const going = moves.go(folder, { bucket: 'b', key: 'g/' });
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
+  moves.openDialog(folder);
+  const going = moves.move(folder, { bucket: 'b', key: 'g/' });
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
   assert.match(moves.error ?? '', /in a moment/);
   await going;
   assert.deepEqual(
-    [moves.asked, moves.progress, router.route],
+    [moves.dialogItem, moves.progress, router.route],
     [null, null, { screen: 'keys', bucket: 'b', key: 'g/39' }],
   );
   assert.equal(Object.keys(living()).filter((name) => name.startsWith('b/g/')).length, 40);
@@ -153,7 +153,7 @@ test('WN-163 stopping a folder move leaves the remaining records in place', asyn
     moves.stop();
     return false;
   };
-  await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' });
+  await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' });
   const moved = Object.keys(living()).filter((name) => name.startsWith('b/g/')).length;
   assert.ok(moved > 0 && moved < 40, String(moved));
   assert.deepEqual([Object.keys(living()).length, told[0]?.words], [40, `${moved} moved, ${40 - moved} stayed. `]);
@@ -167,7 +167,7 @@ test('WN-163 an interrupted folder move can be resumed', async () => {
     'b/g/1': one('1'),
     'b/g/3': one('4'),
   });
-  assert.equal(await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' }), true);
+  assert.equal(await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' }), true);
   assert.deepEqual(
     living(),
     { 'b/g/1': ['1'], 'b/g/2': ['2'], 'b/f/3': ['3'], 'b/g/3': ['4'] },
@@ -177,8 +177,8 @@ test('WN-163 an interrupted folder move can be resumed', async () => {
 
 test('WN-163 an undo continues past a record that cannot move back', async (context) => {
   const { moves, living, told } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/f/3': one('3') });
-  await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' });
-  await moves.go(file('b', 'g/2'), { bucket: 'b', key: 'elsewhere' });
+  await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' });
+  await moves.move(file('b', 'g/2'), { bucket: 'b', key: 'elsewhere' });
   told[0]?.undo?.();
   await context.waitFor(() => assert.equal(told.length, 3), { timeout: PATIENCE_MS });
   assert.deepEqual(living(), { 'b/f/1': ['1'], 'b/f/3': ['3'], 'b/elsewhere': ['2'] });
@@ -188,26 +188,26 @@ test('WN-163 an undo continues past a record that cannot move back', async (cont
 test('WN-163 a move that cannot delete the source removes its copy', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1') });
   world.refuses = (key) => key === 'a';
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
   assert.deepEqual([living(), moves.error], [{ 'b/a': ['1'] }, 'away']);
   let tries = 0;
   world.refuses = (key) => key === 'a' && (tries += 1) === 1;
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
   assert.deepEqual(living(), { 'b/c': ['1'] });
 });
 
 test('WN-163 an interrupted move completes on retry', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1'), 'b/x': one('1') });
   world.refuses = () => true;
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
   assert.match(moves.error ?? '', /under both titles/);
   world.refuses = () => false;
   assert.equal(
-    await moves.go(file('b', 'a'), { bucket: 'b', key: 'x' }),
+    await moves.move(file('b', 'a'), { bucket: 'b', key: 'x' }),
     false,
     'another record with the same text is none of its copies',
   );
-  assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
+  assert.equal(await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
   assert.deepEqual(living(), { 'b/c': ['1'], 'b/x': ['1'] });
 });
 
@@ -215,7 +215,7 @@ test('WN-163 renaming an empty folder works and can be undone', async () => {
   const { moves, router, told, made } = setUp({ 'b/a': one('1') });
   Object.assign(router, { route: { screen: 'keys', bucket: 'empty' } });
   const whole = (bucket: string) => ({ bucket, key: '', isFolder: true });
-  assert.equal(await moves.go(whole('empty'), { bucket: 'plans', key: '' }), true);
+  assert.equal(await moves.move(whole('empty'), { bucket: 'plans', key: '' }), true);
   assert.deepEqual(
     [made.all, router.route, told.at(-1)?.words],
     [['plans'], { screen: 'keys', bucket: 'plans' }, 'empty is now plans.'],
@@ -223,7 +223,7 @@ test('WN-163 renaming an empty folder works and can be undone', async () => {
   told.at(-1)?.undo?.();
   await new Promise((resolve) => setTimeout(resolve));
   assert.deepEqual([made.all, router.route], [['empty'], { screen: 'keys', bucket: 'empty' }]);
-  assert.equal(await moves.go(whole('nowhere'), { bucket: 'plans', key: '' }), false, 'nobody made that one');
+  assert.equal(await moves.move(whole('nowhere'), { bucket: 'plans', key: '' }), false, 'nobody made that one');
 });
 
 test('WN-163 a failed rename of an empty folder reports its error', async () => {
@@ -232,7 +232,7 @@ test('WN-163 a failed rename of an empty folder reports its error', async () => 
   const { rename } = made;
   made.rename = () => Promise.reject(new Error('The name is too long.'));
   const go = (): Promise<boolean> =>
-    moves.go({ bucket: 'empty', key: '', isFolder: true }, { bucket: 'plans', key: '' });
+    moves.move({ bucket: 'empty', key: '', isFolder: true }, { bucket: 'plans', key: '' });
   assert.equal(await go(), false);
   assert.deepEqual(
     [moves.error, router.route, told],
@@ -258,16 +258,16 @@ test('WN-163 an open note is saved before it moves', async () => {
     });
   const close = open('f/1', false);
   open('x', true);
-  assert.equal(await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' }), false);
+  assert.equal(await moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' }), false);
   assert.match(moves.error ?? '', /not saved yet/);
   close();
-  assert.equal(await moves.go(file('b', 'x'), { bucket: 'b', key: 'y' }), true);
+  assert.equal(await moves.move(file('b', 'x'), { bucket: 'b', key: 'y' }), true);
   assert.deepEqual([saved, living()], [['f/1', 'x'], { 'b/f/1': ['1'], 'b/y': ['2'] }]);
 });
 
 test('WN-163 an open note is saved before its move is undone', async (context) => {
   const { moves, living, told } = setUp({ 'b/a': one('1') });
-  await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' });
+  await moves.move(file('b', 'a'), { bucket: 'b', key: 'c' });
   let isSaved = false;
   const settled: boolean[] = [];
   moves.hold({
@@ -291,11 +291,11 @@ test('WN-163 names are compared after Unicode normalization', async () => {
   const start = { 'b/B\u00fcro/1': ['1'], 'B\u00fcro/1': ['2'] };
   const { moves, living, told } = setUp({ 'b/B\u00fcro/1': one('1'), 'B\u00fcro/1': one('2') });
   assert.equal(
-    await moves.go({ bucket: 'b', key: 'B\u00fcro/', isFolder: true }, { bucket: 'b', key: 'Bu\u0308ro/' }),
+    await moves.move({ bucket: 'b', key: 'B\u00fcro/', isFolder: true }, { bucket: 'b', key: 'Bu\u0308ro/' }),
     true,
   );
   assert.equal(
-    await moves.go({ bucket: 'B\u00fcro', key: '', isFolder: true }, { bucket: 'Bu\u0308ro', key: '' }),
+    await moves.move({ bucket: 'B\u00fcro', key: '', isFolder: true }, { bucket: 'Bu\u0308ro', key: '' }),
     true,
   );
   assert.deepEqual([living(), told], [start, []]);
@@ -306,19 +306,19 @@ test("WN-163 a finishing move leaves another item's dialog open", async () => {
     const { moves, world } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/x': one('3') });
     world.refuses = () => isAway;
     const [folder, other] = [{ bucket: 'b', key: 'f/', isFolder: true }, file('b', 'x')];
-    moves.ask(folder);
-    const going = moves.go(folder, { bucket: 'b', key: 'g/' });
-    while (moves.asked !== null) await Promise.resolve();
-    moves.ask(other);
+    moves.openDialog(folder);
+    const going = moves.move(folder, { bucket: 'b', key: 'g/' });
+    while (moves.dialogItem !== null) await Promise.resolve();
+    moves.openDialog(other);
     assert.equal(await going, !isAway);
-    assert.deepEqual([moves.asked, moves.error], [other, null]);
+    assert.deepEqual([moves.dialogItem, moves.error], [other, null]);
   }
 });
 
 test('WN-163 an identical note at the destination is never deleted', async (context) => {
   const start = { 'b/f/1': ['1'], 'b/f/2': ['2'], 'b/like/1': ['1'] };
   const { moves, living, told, world } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/like/1': one('1') });
-  const go = () => moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'like/' });
+  const go = () => moves.move({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'like/' });
   world.refuses = (key) => key.startsWith('f/');
   assert.equal(await go(), false);
   assert.deepEqual(living(), start);
@@ -332,7 +332,7 @@ test('WN-163 an identical note at the destination is never deleted', async (cont
 test('TB-16 selected records move to another folder and keep their titles', async (context) => {
   const { moves, living, told, router } = setUp({ 'b/a': one('1'), 'b/c': one('2'), 'b/x': one('3'), 'd/c': one('4') });
   const what = { bucket: 'b', key: 'a', keys: ['a', 'c'], isFolder: false };
-  const going = moves.go(what, { bucket: 'd', key: '' });
+  const going = moves.move(what, { bucket: 'd', key: '' });
   assert.deepEqual(
     ['a', 'x'].map((key) => moves.isMoving({ bucket: 'b', key })),
     [true, false],

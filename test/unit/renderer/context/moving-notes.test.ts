@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyName, Params, ReadResult, Sibling, WriteResult } from '../../../../main/contract/index.ts';
 import { begunWords, wordsOf } from '../../../../main/search/words.ts';
-import { carryRecord } from '../../../../renderer/context/move-attachments.ts';
-import { followMoved } from '../../../../renderer/context/relink-moved.ts';
+import { moveWithAttachments } from '../../../../renderer/context/move-attachments.ts';
+import { relinkMoved } from '../../../../renderer/context/relink-moved.ts';
 import { linkedNames } from '../../../../main/shared/links/relink.ts';
-import { moveRecord } from '../../../../renderer/context/moving.ts';
+import { moveRecord } from '../../../../renderer/context/move-record.ts';
 
 /** An in-memory store of notes. Its search matches notes that contain all words of the query. */
 function store(notes: Readonly<Record<string, string>>, isComplete = true) {
@@ -99,7 +99,7 @@ test('NT-11 only notes that link to a moved one change', async () => {
   const moved = { from: name('n:last week.md'), to: name('n:old/week 50.md') };
   await moveRecord(client, moved.from, moved.to);
   writes.length = 0;
-  assert.deepEqual(await followMoved(client, [moved]), { notes: 4, isPartial: false });
+  assert.deepEqual(await relinkMoved(client, [moved]), { notes: 4, isPartial: false });
   assert.deepEqual(writes.toSorted(), ['m:e.md', 'n:a.md', 'n:b/c.md', 'n:old/week 50.md']);
   assert.deepEqual(Object.fromEntries(kept), {
     'n:a.md': '[[old/week 50]]',
@@ -126,7 +126,7 @@ test('NT-11 links follow a title in every script, however long', async () => {
     const moved = { from: name(`n:${title}.md`), to: name('n:new.md') };
     await moveRecord(client, moved.from, moved.to);
     assert.deepEqual(
-      [await followMoved(client, [moved]), kept.get('n:list.md')],
+      [await relinkMoved(client, [moved]), kept.get('n:list.md')],
       [{ notes: 1, isPartial: false }, '[[new]] [x](new.md)'],
     );
   }
@@ -139,7 +139,7 @@ test('NT-14 a shared picture stays in place, whatever script its name uses', asy
       'n:a/two.md': `![[a/${picture}.png]]`,
       [`n:a/${picture}.png`]: '1',
     });
-    await carryRecord(client, { from: name('n:a/one.md'), to: name('n:b/one.md') });
+    await moveWithAttachments(client, { from: name('n:a/one.md'), to: name('n:b/one.md') });
     assert.ok(kept.has(`n:a/${picture}.png`), picture);
   }
 });
@@ -157,7 +157,7 @@ test('NT-11 a move and its undo change nothing', async () => {
     { from: to, to: from },
   ]) {
     await moveRecord(client, moved.from, moved.to);
-    await followMoved(client, [moved]);
+    await relinkMoved(client, [moved]);
   }
   assert.deepEqual(Object.fromEntries(kept), notes);
 });
@@ -167,7 +167,7 @@ test('NT-11 a move overwrites nothing and reports an incomplete search', async (
   await assert.rejects(moveRecord(client, name('n:a'), name('n:b')), /taken/);
   await assert.rejects(moveRecord(client, name('n:gone'), name('n:c')), /not there/);
   assert.equal(kept.size, 2);
-  assert.equal((await followMoved(client, [{ from: name('n:a'), to: name('n:c') }])).isPartial, true);
+  assert.equal((await relinkMoved(client, [{ from: name('n:a'), to: name('n:c') }])).isPartial, true);
 });
 
 test('NT-11 a moved folder writes each linking note once', async () => {
@@ -180,7 +180,7 @@ test('NT-11 a moved folder writes each linking note once', async () => {
   const moved = ['a', 'b', 'c'].map((key) => ({ from: name(`n:x/${key}.md`), to: name(`n:y/z/${key}.md`) }));
   for (const { from, to } of moved) await moveRecord(client, from, to);
   writes.length = 0;
-  assert.equal((await followMoved(client, moved)).isPartial, false);
+  assert.equal((await relinkMoved(client, moved)).isPartial, false);
   assert.deepEqual(Object.fromEntries(kept), {
     'n:contents.md': '[[y/z/a]] [b](y/z/b.md) [[y/z/c]]',
     'n:y/z/a.md': '[b](b.md) [[y/z/c]]',
@@ -194,7 +194,7 @@ test('NT-11 links among notes that move together stay as written', async () => {
   const { client, kept } = store({ 'n:a.md': '[b](b.md) [[b]]', 'n:b.md': '[a](<a.md>) [other](/n/a.md)' });
   const moved = ['a', 'b'].map((key) => ({ from: name(`n:${key}.md`), to: name(`m:${key}.md`) }));
   for (const { from, to } of moved) await moveRecord(client, from, to);
-  await followMoved(client, moved);
+  await relinkMoved(client, moved);
   assert.deepEqual(Object.fromEntries(kept), { 'm:a.md': '[b](b.md) [[b]]', 'm:b.md': '[a](<a.md>) [other](/m/a.md)' });
 });
 
@@ -215,14 +215,14 @@ test("NT-14 a note's own pictures move with it, and undo restores them", async (
         assert.ok(kept.has(linked), `${id} shows ${linked}`);
     };
     watch.look = () => [...kept.keys()].filter((id) => id.endsWith('plan.md')).forEach(shown);
-    const carried = await carryRecord(client, { from: name('n:a/plan.md'), to: name(to) });
+    const carried = await moveWithAttachments(client, { from: name('n:a/plan.md'), to: name(to) });
     const folder = to.slice(0, -'plan.md'.length);
     assert.deepEqual(
       [...kept.keys()].toSorted(),
       ['n:a/shared.png', 'n:other.md', to, ...['one', 'own', 'two'].map((file) => `${folder}${file}.png`)].toSorted(),
     );
     assert.match(kept.get(to) ?? '', /^!\[one\]\(one\.png\) /);
-    await carryRecord(client, { from: name(to), to: name('n:a/plan.md') }, carried);
+    await moveWithAttachments(client, { from: name(to), to: name('n:a/plan.md') }, carried);
     assert.deepEqual(Object.fromEntries(kept), notes);
   }
 });
@@ -230,13 +230,13 @@ test("NT-14 a note's own pictures move with it, and undo restores them", async (
 test('NT-14 a record takes the picture of its field along, under a free name', async () => {
   const record = '{ "photo": "![Lamp](lamp.png)", "n": 1.50 }';
   const { client, kept } = store({ 'n:lamp.json': record, 'n:lamp.png': '1', 'm:lamp.png': 'another' });
-  const carried = await carryRecord(client, { from: name('n:lamp.json'), to: name('m:lamp.json') });
+  const carried = await moveWithAttachments(client, { from: name('n:lamp.json'), to: name('m:lamp.json') });
   assert.deepEqual(Object.fromEntries(kept), {
     'm:lamp.png': 'another',
     'm:lamp 2.png': '1',
     'm:lamp.json': record.replace('lamp.png', 'lamp%202.png'),
   });
-  await carryRecord(client, { from: name('m:lamp.json'), to: name('n:lamp.json') }, carried);
+  await moveWithAttachments(client, { from: name('m:lamp.json'), to: name('n:lamp.json') }, carried);
   assert.deepEqual(Object.fromEntries(kept), { 'n:lamp.json': record, 'n:lamp.png': '1', 'm:lamp.png': 'another' });
 });
 
@@ -251,7 +251,7 @@ test('NT-11 links in record fields follow a renamed file', async () => {
   });
   const moved = { from: name('n:plate.png'), to: name('n:boiler 2.png') };
   await moveRecord(client, moved.from, moved.to);
-  assert.deepEqual(await followMoved(client, [moved]), { notes: 2, isPartial: false });
+  assert.deepEqual(await relinkMoved(client, [moved]), { notes: 2, isPartial: false });
   assert.equal(
     kept.get('n:boiler.json'),
     record.replace('(plate.png)', '(boiler%202.png)').replace('/n/plate.png', '/n/boiler%202.png'),
@@ -261,14 +261,14 @@ test('NT-11 links in record fields follow a renamed file', async () => {
 
 test('NT-14 pictures stay in place if the search is incomplete', async () => {
   const { client, kept } = store({ 'n:plan.md': '![one](one.png)', 'n:one.png': '1' }, false);
-  await carryRecord(client, { from: name('n:plan.md'), to: name('m:plan.md') });
+  await moveWithAttachments(client, { from: name('n:plan.md'), to: name('m:plan.md') });
   assert.deepEqual(Object.fromEntries(kept), { 'n:one.png': '1', 'm:plan.md': '![one](/n/one.png)' });
 });
 
 test('NT-14 a refused move leaves no picture behind', async () => {
   const notes = { 'n:plan.md': '![one](one.png)', 'n:one.png': '1', 'm:plan.md': 'taken' };
   const { client, kept, writes } = store(notes);
-  await assert.rejects(carryRecord(client, { from: name('n:plan.md'), to: name('m:plan.md') }), /taken/);
+  await assert.rejects(moveWithAttachments(client, { from: name('n:plan.md'), to: name('m:plan.md') }), /taken/);
   assert.deepEqual([Object.fromEntries(kept), writes], [notes, []]);
 });
 
@@ -279,7 +279,7 @@ test('NT-14 a picture with brackets in its name stays', async () => {
       'n:b.md': `![](${address})`,
       'n:photo (1).png': '1',
     });
-    await carryRecord(client, { from: name('n:a.md'), to: name('m:a.md') });
+    await moveWithAttachments(client, { from: name('n:a.md'), to: name('m:a.md') });
     assert.ok(kept.has('n:photo (1).png'), address);
   }
 });
@@ -287,17 +287,20 @@ test('NT-14 a picture with brackets in its name stays', async () => {
 test('NT-14 notes that move concurrently leave their shared picture in place', async () => {
   const { client, kept } = store({ 'n:a.md': '![x](x.png)', 'n:b.md': '![x](x.png)', 'n:x.png': '1' });
   const found = await client.search({ q: 'x png' });
-  await carryRecord(client, { from: name('n:a.md'), to: name('m:a.md') });
+  await moveWithAttachments(client, { from: name('n:a.md'), to: name('m:a.md') });
   // The second move uses search results from before the first.
-  await carryRecord({ ...client, search: () => Promise.resolve(found) }, { from: name('n:b.md'), to: name('m:b.md') });
+  await moveWithAttachments(
+    { ...client, search: () => Promise.resolve(found) },
+    { from: name('n:b.md'), to: name('m:b.md') },
+  );
   assert.deepEqual([kept.has('n:x.png'), kept.get('m:a.md')], [true, '![x](/n/x.png)']);
 });
 
 test('NT-14 undo links to a picture that cannot move back', async () => {
   const { client, kept } = store({ 'n:plan.md': '![one](one.png)', 'n:one.png': '1' });
-  const carried = await carryRecord(client, { from: name('n:plan.md'), to: name('m:plan.md') });
+  const carried = await moveWithAttachments(client, { from: name('n:plan.md'), to: name('m:plan.md') });
   kept.set('n:one.png', 'another');
-  await carryRecord(client, { from: name('m:plan.md'), to: name('n:plan.md') }, carried);
+  await moveWithAttachments(client, { from: name('m:plan.md'), to: name('n:plan.md') }, carried);
   assert.deepEqual(Object.fromEntries(kept), {
     'n:plan.md': '![one](/m/one.png)',
     'n:one.png': 'another',
@@ -313,7 +316,7 @@ test('NT-14 a concurrent write under the old title keeps its pictures', async ()
     if (deletion.key === 'a/plan.md') kept.set('n:a/plan.md', '![one](one.png) and a day of work');
     return done;
   };
-  await carryRecord(client, { from: name('n:a/plan.md'), to: name('n:b/plan.md') });
+  await moveWithAttachments(client, { from: name('n:a/plan.md'), to: name('n:b/plan.md') });
   assert.deepEqual([...kept.keys()].toSorted(), ['n:a/one.png', 'n:a/plan.md', 'n:b/one.png', 'n:b/plan.md']);
 });
 
@@ -329,7 +332,10 @@ test('NT-14 a note under both titles keeps its pictures', async () => {
       return isPlan(params) ? Promise.reject(new Error('lost')) : client.delete(params);
     },
   };
-  await assert.rejects(carryRecord(losing, { from: name('n:plan.md'), to: name('m:plan.md') }), /under both titles/);
+  await assert.rejects(
+    moveWithAttachments(losing, { from: name('n:plan.md'), to: name('m:plan.md') }),
+    /under both titles/,
+  );
   assert.deepEqual(
     [kept.get('m:plan.md'), kept.get('m:one.png'), kept.get('n:one.png')],
     ['![one](one.png)', '1', '1'],

@@ -3,7 +3,7 @@ import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
-import { heightAboveKeyboard } from '../../../../renderer/ui/keyboard.ts';
+import { heightAboveKeyboard } from '../../../../renderer/ui/phone-keyboard.ts';
 import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
 import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
@@ -62,15 +62,15 @@ test('PH-5 a page that stays open renews its key once a day', async (t) => {
     isThere ? Promise.resolve(new Response()) : Promise.reject(new Error('away')),
   );
   const renewal = new KeyRenewal();
-  for (const nowMs of [0, 4_000, day - 1]) renewal.look(nowMs);
+  for (const nowMs of [0, 4_000, day - 1]) renewal.renewIfDue(nowMs);
   assert.deepEqual(
     mock.calls.map(({ arguments: asked }) => asked),
     [['/', { method: 'HEAD' }]],
   );
   isThere = false;
-  renewal.look(day);
+  renewal.renewIfDue(day);
   await new Promise((resolve) => setImmediate(resolve));
-  renewal.look(day + 4_000);
+  renewal.renewIfDue(day + 4_000);
   assert.equal(mock.callCount(), 3, 'nobody had answered');
 });
 

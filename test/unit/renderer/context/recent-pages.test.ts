@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
-import { RecentPages, stillThere } from '../../../../renderer/context/recent-pages.ts';
+import { RecentPages, existingPages } from '../../../../renderer/context/recent-pages.ts';
 
 function storage(kept = new Map<string, string>()) {
   return {
@@ -60,7 +60,7 @@ test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async ()
   };
   const keys = async ({ prefix = '' }: Params<'keys'>): Promise<KeyPage> =>
     pages[prefix] ?? Promise.reject(new Error('nobody answers'));
-  const found = await stillThere(
+  const found = await existingPages(
     { keys },
     ['plan', 'gone', 'away', 'silent'].map((key) => ({ bucket: 'notes', key, contentType: 'text/markdown' })),
   );

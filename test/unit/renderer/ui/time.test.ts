@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dateWriting } from '../../../../renderer/ui/english-dates.ts';
+import { dateLocale } from '../../../../renderer/ui/date-format.ts';
 import { relativeTime } from '../../../../renderer/ui/time.ts';
 
 const intl = new Intl.RelativeTimeFormat('en', { numeric: 'auto', style: 'narrow' });
@@ -33,7 +33,7 @@ test('WN-34 near times are just now, invalid ones are named', () => {
 test("WN-224 English dates use the system's hour cycle", () => {
   const at = new Date(2026, 11, 21, 16, 40);
   const written = (language: string): string => {
-    const { locale, hourCycle } = dateWriting(language);
+    const { locale, hourCycle } = dateLocale(language);
     return new Intl.DateTimeFormat(locale, {
       weekday: 'long',
       day: 'numeric',

@@ -13,7 +13,7 @@ import { CorruptRecordError, type Mutation, type Store } from '../../../../p2p/p
 import type { KeyRef } from '../../../../p2p/types.ts';
 import { seal } from '../../../../storage/base/envelope.ts';
 import { openStore } from '../../../../storage/index.ts';
-import { hintKey, objectKey, partKey } from '../../../../storage/base/keyspace.ts';
+import { hintKey, objectKey, chunkKey } from '../../../../storage/base/keyspace.ts';
 import { createLevel, type Level } from '../../../../storage/level/level.ts';
 import { spoilRow } from '../../../contract/spoil-row.ts';
 import { keyRef } from '../../../contract/store-samples.ts';
@@ -154,7 +154,7 @@ test('ST-131 a damaged part is reported, never served, and repaired', async () =
   await store.close();
   const parts = await rowsOf(dir, 'p');
   assert.ok(parts.length > 1);
-  await spoilRow(dir, partKey(objectKey(REF), 2));
+  await spoilRow(dir, chunkKey(objectKey(REF), 2));
   store = await openStore({ dir });
   await assert.rejects(store.read(REF), CorruptRecordError);
   assert.equal(store.counts().corrupt, 1);
@@ -218,7 +218,7 @@ test('ST-130 a hint with many siblings counts as one', async () => {
   await store.commit([hint]);
   await store.close();
   assert.ok((await rowsOf(dir, 'p')).some((key) => key[1] === 0x68));
-  await spoilRow(dir, partKey(hintKey('ben', REF.id), 1));
+  await spoilRow(dir, chunkKey(hintKey('ben', REF.id), 1));
   store = await openStore({ dir });
   assert.deepEqual(await store.hints(HINTS), [], 'a damaged one can be given to nobody');
   assert.equal(store.counts().hints.size, 0);

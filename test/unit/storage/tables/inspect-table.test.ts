@@ -30,7 +30,7 @@ describe('a check of a table', () => {
         continue;
       }
       assert.deepEqual(
-        found.map(({ mended }) => mended && [mended.offset, ...mended.bytes]),
+        found.map(({ correction }) => correction && [correction.offset, ...correction.bytes]),
         [[at, bytes[at]]],
         `byte ${at} of ${bytes.length}`,
       );
@@ -48,7 +48,7 @@ describe('a check of a table', () => {
     for (let at = footer; at < footer + 8; at += 1) {
       for (let bits = 1; bits < 256; bits += 6) {
         const found = findings(flipped(bytes, [[at, bits]]));
-        const isRight = found.every(({ mended }) => mended?.offset === at && mended.bytes[0] === bytes[at]);
+        const isRight = found.every(({ correction }) => correction?.offset === at && correction.bytes[0] === bytes[at]);
         assert.ok(isRight, `${bits} at ${at - footer}`);
       }
     }
@@ -64,7 +64,7 @@ describe('a check of a table', () => {
         ]),
       );
       assert.deepEqual(
-        found.map(({ part, mended, fence, hollow }) => [part, mended, fence.offset, hollow?.offset]),
+        found.map(({ part, correction, fence, hollow }) => [part, correction, fence.offset, hollow?.offset]),
         [['data', undefined, offset + size, offset]],
       );
       assert.equal(found[0]?.hollow?.bytes.length, size + 5);
@@ -94,7 +94,7 @@ describe('a check of a table', () => {
       const [found, ...others] = findings(sample.bytes.subarray(0, length), sample.bytes.length);
       assert.deepEqual([found?.part, others.length], ['table', 0], `cut at ${length}`);
       const isOneByte = length === sample.bytes.length - 1;
-      assert.equal(found?.mended !== undefined, isOneByte, `cut at ${length}`);
+      assert.equal(found?.correction !== undefined, isOneByte, `cut at ${length}`);
     }
   });
 
@@ -109,11 +109,11 @@ describe('a check of a table', () => {
         [at + 2, 0x7f],
       ]);
       const [found] = findings(wrong);
-      assert.ok(found !== undefined && !found.isFenced && found.mended === undefined);
+      assert.ok(found !== undefined && !found.isFenced && found.correction === undefined);
       assert.equal(found.fence.offset, endOf(handle) - 5);
       wrong.set(found.fence.bytes, found.fence.offset);
       assert.deepEqual(
-        findings(wrong).map(({ isFenced, mended }) => [isFenced, mended]),
+        findings(wrong).map(({ isFenced, correction }) => [isFenced, correction]),
         [[true, undefined]],
       );
     }

@@ -9,7 +9,7 @@ import { ApiError } from '../../../../../main/contract/api-error.ts';
 import type { Dispatch } from '../../../../../main/api/dispatch.ts';
 import { startHttp } from '../../../../../main/api/http/http-server.ts';
 import { openListener } from '../../../../../main/api/http/listener.ts';
-import { filesToSpare } from '../../../../../main/api/socket/open-files.ts';
+import { filesToSpare } from '../../../../../main/api/http/open-files.ts';
 import { TIMEOUT } from '../../../../patience.ts';
 
 /** Longer than the scheduling delays of a busy machine. */

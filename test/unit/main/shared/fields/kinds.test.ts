@@ -1,7 +1,7 @@
 /** Laws that every field kind must obey. A kind is tested as soon as it is listed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { spell } from '../../../../../main/shared/fields/cell.ts';
+import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { COLUMN_KINDS, kindOf, KINDS } from '../../../../../main/shared/fields/kinds.ts';
 import { booleanKind } from '../../../../../main/shared/fields/kinds/boolean.ts';
 import german from '../../../../../main/shared/fields/messages.de.ts';
@@ -27,7 +27,7 @@ test('each column kind imports the cell that it exports', () => {
   const column = { isTyped: false, decimalMark: undefined };
   for (const { name, initial, toCell, matchesCell, fromCell } of COLUMN_KINDS) {
     const value: unknown = JSON.parse(initial(TODAY));
-    const cell = spell(toCell?.(String(value)) ?? String(value));
+    const cell = cellToText(toCell?.(String(value)) ?? String(value));
     assert.ok(matchesCell(cell, cell, column), name);
     assert.equal(fromCell(cell, cell, column), value, name);
   }

@@ -6,7 +6,7 @@ import type { ApiEvent } from '../../../../../main/contract/index.ts';
 import { FakeApi } from './fake-api.ts';
 import { json } from './support.ts';
 
-const { Merge } = await import('../../../../../renderer/features/conflicts/conflicts.svelte.ts');
+const { Merge } = await import('../../../../../renderer/features/conflicts/merge.svelte.ts');
 
 function setUp(storage = new Map<string, string>(), api = conflict(), self = 'ada') {
   const handlers = new Set<(event: ApiEvent) => void>();
@@ -247,8 +247,8 @@ test('more columns than fit are shown as variants', async () => {
   }
   const { merge } = setUp(new Map(), conflict());
   await merge.load();
-  merge.room = 1;
+  merge.fittingColumns = 1;
   assert.equal(merge.layout, 'variants', 'two versions where one has room');
-  merge.room = 9;
+  merge.fittingColumns = 9;
   assert.equal(merge.layout, 'columns');
 });

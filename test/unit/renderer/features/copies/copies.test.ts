@@ -2,7 +2,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, MemberInfo, Placement } from '../../../../../main/contract/index.ts';
-import { copyRows, copySummary, stateWords, summaryWords } from '../../../../../renderer/features/copies/copy-rows.ts';
+import { copyRows, copySummary, stateText, summaryText } from '../../../../../renderer/features/copies/copy-rows.ts';
 import { reading, sibling } from '../conflicts/support.ts';
 
 const { CopiesLookup } = await import('../../../../../renderer/features/copies/copies-lookup.svelte.ts');
@@ -78,7 +78,7 @@ test('TS-7 a copy is held, older, missing or unknown', () => {
 
 test("TS-7 an offline device's row says how it gets its copy", () => {
   const words = (rows: ReturnType<typeof rowsOf>): Record<string, string> =>
-    Object.fromEntries(rows.map((row) => [row.member, stateWords(row, (id) => (id === 'ada' ? 'this device' : id))]));
+    Object.fromEntries(rows.map((row) => [row.member, stateText(row, (id) => (id === 'ada' ? 'this device' : id))]));
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
   assert.equal(standing['dan'], 'Has it on disk, standing in for one that is away');
   assert.equal(standing['cleo'], 'Away: not known. When it returns, dan hands it over.');
@@ -91,7 +91,7 @@ test("TS-7 an offline device's row says how it gets its copy", () => {
 });
 
 test('TS-7 the summary counts copies on disk and zones', () => {
-  const sum = (...given: Parameters<typeof rowsOf>): string => summaryWords(copySummary(rowsOf(...given)));
+  const sum = (...given: Parameters<typeof rowsOf>): string => summaryText(copySummary(rowsOf(...given)));
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])),
     '2 of 3 copies on disk. One device could not be asked.',
@@ -105,7 +105,7 @@ test('TS-7 the summary counts copies on disk and zones', () => {
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')]), { members: zoned }),
     '2 of 3 copies on disk, in one zone.',
   );
-  assert.equal(summaryWords({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
+  assert.equal(summaryText({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
 });
 
 test('TS-7 copies are refetched after changes, and failures keep old results', async () => {

@@ -2,15 +2,15 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, MemberInfo } from '../../../../../main/contract/index.ts';
-import { awayWords } from '../../../../../renderer/features/copies/away-words.ts';
+import { offlineNotice } from '../../../../../renderer/features/copies/offline-notice.ts';
 
-const { AwayDevices } = await import('../../../../../renderer/features/copies/offline-devices.svelte.ts');
+const { OfflineDevices } = await import('../../../../../renderer/features/copies/offline-devices.svelte.ts');
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
 function setUp() {
   const world = { asked: [] as string[], answer: { keys: [] } as KeyPage };
-  const away = new AwayDevices({
+  const away = new OfflineDevices({
     keys: ({ bucket }) => {
       world.asked.push(bucket);
       return Promise.resolve(world.answer);
@@ -24,7 +24,7 @@ function setUp() {
       status: 'up' as const,
       liveness: names.split(' ').includes(memberId) ? ('down' as const) : ('alive' as const),
     }));
-    away.look(members, atMs);
+    away.update(members, atMs);
     await settled();
     return away.mayHaveNewer;
   };
@@ -69,13 +69,14 @@ test('WN-155 a removed device is not listed as offline', async () => {
   world.answer = { keys: [], maybeStale: true };
   away.open('notes');
   const old = { memberId: 'old', self: false, status: 'removed', liveness: 'down' } satisfies Partial<MemberInfo>;
-  for (const atMs of [0, 9_000]) away.look([old], atMs);
+  for (const atMs of [0, 9_000]) away.update([old], atMs);
   await settled();
   assert.deepEqual(away.mayHaveNewer, []);
 });
 
 test('WN-155 the line names up to three devices', () => {
-  const words = (count: number) => awayWords(['Attic', 'Barn', 'Cellar', 'Desk', 'Edge'].slice(0, count).toReversed());
+  const words = (count: number) =>
+    offlineNotice(['Attic', 'Barn', 'Cellar', 'Desk', 'Edge'].slice(0, count).toReversed());
   assert.deepEqual([0, 1, 2, 5].map(words), [
     '',
     'Attic is away and may have newer changes.',

@@ -8,7 +8,7 @@ const badge = (held: number, copiesWanted: number, selfId = 'm0'): readonly stri
     saving: false,
     failed: false,
     dirty: false,
-    isOwed: false,
+    needsSave: false,
     isNew: false,
     copies,
     copiesWanted,

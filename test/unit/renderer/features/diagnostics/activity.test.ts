@@ -6,10 +6,10 @@ import {
   daysOf,
   joinEntries,
   linesOf,
-  mergedByItself,
+  countAutoMerged,
   toJsonLines,
   type Topic,
-} from '../../../../../renderer/features/diagnostics/lines.ts';
+} from '../../../../../renderer/features/diagnostics/activity-lines.ts';
 
 const { ActivityScreen } = await import('../../../../../renderer/features/diagnostics/activity.svelte.ts');
 
@@ -87,7 +87,7 @@ test('AC-5 automatic merges share one line without an author', () => {
     'b/z has versions that were edited apart',
   ]);
   assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged by itself']);
-  assert.equal(mergedByItself(entries), 2);
+  assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(
     linesOf(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
     [['x', 'y'], ['z']],
@@ -255,8 +255,8 @@ test('a failed refresh keeps the known entries', async () => {
   await settle();
   await tell();
   assert.equal(screen.entries?.length, 1);
-  assert.equal(screen.trouble, 'not now');
+  assert.equal(screen.error, 'not now');
   world.error = null;
   await tell();
-  assert.equal(screen.trouble, null);
+  assert.equal(screen.error, null);
 });

@@ -4,14 +4,14 @@ import { test } from 'node:test';
 import type { DialResult, DoctorReport, Status } from '../../../../../main/contract/index.ts';
 import {
   clockWarning,
-  clockWords,
-  layerWords,
-  roundTripWords,
-} from '../../../../../renderer/client/doctor-messages.ts';
+  formatClockOffset,
+  layerName,
+  formatRoundTrip,
+} from '../../../../../renderer/client/doctor-text.ts';
 
 const { Doctor } = await import('../../../../../renderer/features/diagnostics/doctor.svelte.ts');
-const { FirstSync, firstSyncWords } = await import('../../../../../renderer/features/team/first-sync.svelte.ts');
-const { Lone, LONE_AFTER_MS } = await import('../../../../../renderer/features/copies/isolated.svelte.ts');
+const { FirstSync, firstSyncText } = await import('../../../../../renderer/features/team/first-sync.svelte.ts');
+const { Isolation, ISOLATED_AFTER_MS } = await import('../../../../../renderer/features/copies/isolated.svelte.ts');
 
 interface Over {
   readonly standing?: string | null;
@@ -43,7 +43,7 @@ function statusOf({
 }
 
 test('DR-9 a clock over a minute off is named', () => {
-  assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(roundTripWords), [
+  assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(formatRoundTrip), [
     '–',
     '0.0 ms',
     '0.4 ms',
@@ -51,7 +51,7 @@ test('DR-9 a clock over a minute off is named', () => {
     '12 ms',
     '1.3 s',
   ]);
-  assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(clockWords), [
+  assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(formatClockOffset), [
     '–',
     'agrees',
     'agrees',
@@ -63,18 +63,18 @@ test('DR-9 a clock over a minute off is named', () => {
   assert.deepEqual([null, 0, 60_000, -60_000].map(ben), [null, null, null, null]);
   assert.match(ben(61_000) ?? '', /^The clock of Ben is 1 min ahead of this one/);
   assert.match(ben(-7_200_000) ?? '', /is 2 h behind this one/);
-  assert.equal(layerWords('mdns'), 'Discovery (mDNS)');
+  assert.equal(layerName('mdns'), 'Discovery (mDNS)');
 });
 
 test('DR-10 lasting isolation is shown if the team has other members', () => {
   const shownAt = (over: Over, afterMs: number): boolean => {
-    const lone = new Lone();
-    lone.look(statusOf(over), 1_000);
-    lone.look(statusOf(over), 1_000 + afterMs);
+    const lone = new Isolation();
+    lone.update(statusOf(over), 1_000);
+    lone.update(statusOf(over), 1_000 + afterMs);
     return lone.isShown;
   };
-  assert.equal(shownAt({}, LONE_AFTER_MS - 1), false);
-  assert.equal(shownAt({}, LONE_AFTER_MS), true);
+  assert.equal(shownAt({}, ISOLATED_AFTER_MS - 1), false);
+  assert.equal(shownAt({}, ISOLATED_AFTER_MS), true);
   for (const over of [
     { standing: null },
     { standing: 'removed' },
@@ -82,34 +82,34 @@ test('DR-10 lasting isolation is shown if the team has other members', () => {
     { alive: 2 },
     { quarantine: 'twice' },
   ])
-    assert.equal(shownAt(over, LONE_AFTER_MS), false, JSON.stringify(over));
-  assert.equal(shownAt({ standing: 'joining' }, LONE_AFTER_MS), true);
+    assert.equal(shownAt(over, ISOLATED_AFTER_MS), false, JSON.stringify(over));
+  assert.equal(shownAt({ standing: 'joining' }, ISOLATED_AFTER_MS), true);
 });
 
 test('DR-10 a dismissed banner stays hidden until the next outage', () => {
-  const lone = new Lone();
+  const lone = new Isolation();
   const look = (alive: number, nowMs: number): boolean => {
-    lone.look(statusOf({ alive }), nowMs);
+    lone.update(statusOf({ alive }), nowMs);
     return lone.isShown;
   };
   look(1, 0);
-  assert.equal(look(1, LONE_AFTER_MS), true);
-  lone.putAway();
-  assert.deepEqual([look(1, 90_000), lone.isSo], [false, true]);
+  assert.equal(look(1, ISOLATED_AFTER_MS), true);
+  lone.dismiss();
+  assert.deepEqual([look(1, 90_000), lone.isIsolated], [false, true]);
   assert.equal(look(2, 91_000), false);
   look(1, 92_000);
-  assert.equal(look(1, 92_000 + LONE_AFTER_MS), true);
-  lone.look(null, 200_000);
+  assert.equal(look(1, 92_000 + ISOLATED_AFTER_MS), true);
+  lone.update(null, 200_000);
   assert.equal(lone.isShown, false);
 });
 
 test('DR-11 the first sync says what is here and how long it takes', () => {
   const sync = new FirstSync();
   const at = (over: Over, nowMs: number): string => (
-    sync.look(statusOf({ standing: 'joining', ...over }), nowMs),
-    firstSyncWords(sync)
+    sync.update(statusOf({ standing: 'joining', ...over }), nowMs),
+    firstSyncText(sync)
   );
-  sync.look(statusOf(), 0);
+  sync.update(statusOf(), 0);
   assert.equal(sync.isShown, false);
   assert.equal(at({ owed: 10 }, 0), 'Nothing is here yet. Looking for the others.');
   assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing is here yet. It comes from 2 devices.');
@@ -122,7 +122,7 @@ test('DR-11 the first sync says what is here and how long it takes', () => {
     at({ owed: 48, sources: 1, keys: 320 }, 150_000),
     '320 notes and records are here. The rest comes from one device, in about 3 minutes.',
   );
-  assert.deepEqual([sync.isShown, sync.done, sync.most], [true, 16, 64]);
+  assert.deepEqual([sync.isShown, sync.done, sync.total], [true, 16, 64]);
   assert.equal(
     at({ owed: 48, sources: 1, keys: 320 }, 170_000),
     '320 notes and records are here. The rest comes from one device.',
@@ -130,9 +130,9 @@ test('DR-11 the first sync says what is here and how long it takes', () => {
   );
   sync.skip();
   assert.equal(sync.isShown, false);
-  sync.look(statusOf(), 171_000);
+  sync.update(statusOf(), 171_000);
   assert.equal(at({ owed: 3 }, 172_000), 'Nothing is here yet. Looking for the others.');
-  assert.deepEqual([sync.isShown, sync.most], [true, 3], 'another team, another sync');
+  assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team, another sync');
 });
 
 const REPORT: DoctorReport = {

@@ -6,7 +6,7 @@ import {
   arcPath,
   CENTRE,
   pointAt,
-  seatAt,
+  memberPosition,
   trackPaths,
   TRACKS,
   turnAt,
@@ -14,10 +14,10 @@ import {
 } from '../../../../../renderer/features/diagnostics/drawing.ts';
 import {
   coverageOf,
-  coverageWords,
+  coverageText,
   groupsOf,
-  keepersOf,
-  seated,
+  replicasOf,
+  ringMembers,
   sharesOf,
 } from '../../../../../renderer/features/diagnostics/ownership.ts';
 import { oneAtATime } from '../../../../../renderer/ui/one-at-a-time.ts';
@@ -61,8 +61,8 @@ test('WN-1 a large ring stays a small drawing', () => {
 });
 
 test('a single member is centred, and several form a circle', () => {
-  assert.deepEqual(seatAt(0, 1), { x: CENTRE, y: CENTRE });
-  assert.equal(new Set([0, 1, 2].map((index) => JSON.stringify(seatAt(index, 3)))).size, 3);
+  assert.deepEqual(memberPosition(0, 1), { x: CENTRE, y: CENTRE });
+  assert.equal(new Set([0, 1, 2].map((index) => JSON.stringify(memberPosition(index, 3)))).size, 3);
 });
 
 test('shares count first copies and all copies', () => {
@@ -81,14 +81,14 @@ test('members have a stable order, and former members are omitted', () => {
     member('y', { status: 'left' }),
   ];
   assert.deepEqual(
-    seated(members).map(({ memberId }) => memberId),
+    ringMembers(members).map(({ memberId }) => memberId),
     ['a', 'c'],
   );
 });
 
 test('WN-2 coverage says how many partitions lack how many copies', () => {
   const words = (here: string, wanted: number | 'all' = 2): string =>
-    coverageWords(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
+    coverageText(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
   assert.equal(words('abc'), 'Every partition has all 2 copies at hand.');
   assert.equal(words('ab'), 'Of 4 partitions 2 have 1 of 2 copies at hand.');
   assert.equal(words('c'), 'Of 4 partitions 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
@@ -115,7 +115,7 @@ test('a key’s replicas are its primaries in order, then fallbacks', () => {
       { member: 'f', dots: [], durable: true },
     ],
   };
-  const rows = keepersOf(placement, (id) => (id === 'd' ? 'down' : 'alive'));
+  const rows = replicasOf(placement, (id) => (id === 'd' ? 'down' : 'alive'));
   assert.deepEqual(
     rows.map(({ member: id, rank, state }) => [id, rank, state]),
     [
@@ -182,7 +182,7 @@ test('the ring follows the members and survives failed answers', async () => {
   assert.equal(screen.ring?.version, 'v2');
   world.error = new Error('not now');
   await tell({ type: 'members' });
-  assert.deepEqual([screen.ring?.version, screen.trouble], ['v2', 'not now']);
+  assert.deepEqual([screen.ring?.version, screen.error], ['v2', 'not now']);
 });
 
 test('the last key that is looked up wins', async () => {

@@ -1,10 +1,10 @@
 /** How the window shows, compares and merges texts in legacy encodings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseSource, placeOf } from '../../../../../main/shared/merge/json-source.ts';
+import { parseSource, lineAndColumn } from '../../../../../main/shared/merge/json-source.ts';
 import { compare } from '../../../../../renderer/features/history/compare.ts';
 import { mergeInput } from '../../../../../renderer/features/conflicts/model/siblings.ts';
-import { jsonFault } from '../../../../../main/shared/content-type.ts';
+import { jsonErrorOf } from '../../../../../main/shared/content-type.ts';
 import { asText, declaredAs } from '../../../../../renderer/client/sibling.ts';
 import { charsetChoices } from '../../../../../renderer/client/charsets.ts';
 import { reading, sibling } from '../conflicts/support.ts';
@@ -61,10 +61,10 @@ test('CL-162 a byte order mark before JSON is skipped and preserved', () => {
   const text = '\ufeff{"a": 1,\n b}';
   const parsed = parseSource(text);
   assert.ok('fault' in parsed);
-  assert.deepEqual(placeOf(text, parsed.fault.at), { line: 2, column: 2 });
-  assert.match(jsonFault(text) ?? '', /^Line 2, column 2/);
+  assert.deepEqual(lineAndColumn(text, parsed.fault.at), { line: 2, column: 2 });
+  assert.match(jsonErrorOf(text) ?? '', /^Line 2, column 2/);
   const whole = parseSource('\ufeff{"a": 1}');
   assert.deepEqual('root' in whole && [whole.root.from, whole.root.to], [1, 9]);
-  assert.equal(jsonFault('\ufeff{"a": 1}'), null);
-  assert.deepEqual(placeOf('\ufeff{x', 2), { line: 1, column: 2 });
+  assert.equal(jsonErrorOf('\ufeff{"a": 1}'), null);
+  assert.deepEqual(lineAndColumn('\ufeff{x', 2), { line: 1, column: 2 });
 });

@@ -33,9 +33,9 @@ test('FM-12 invalid input survives a remote save', async (context) => {
 test('LV-5 a failed save of an empty note creates no sibling later', async (context) => {
   const { app, entry, api, after, again } = await open(context, {
     there: [],
-    begun: { kind: 'note', text: undefined, isWanted: true },
+    begun: { kind: 'note', text: undefined, savesAtOnce: true },
   });
-  Object.assign(app.overlays, { takeKind: () => null });
+  Object.assign(app.overlays, { takeNewKey: () => null });
   api.failures = [FULL_DISK, FULL_DISK];
   await after(1_000);
   entry.close();

@@ -54,7 +54,10 @@ test('LV-11 a save that arrives after a discard becomes a sibling', async (conte
 });
 
 test('WN-163 an empty new note is saved before it is renamed', async (context) => {
-  const { entry, api } = await open(context, { there: [], begun: { kind: 'note', text: undefined, isWanted: true } });
+  const { entry, api } = await open(context, {
+    there: [],
+    begun: { kind: 'note', text: undefined, savesAtOnce: true },
+  });
   assert.equal(await entry.settle(), true);
   assert.deepEqual(api.values(), ['']);
 });
@@ -62,7 +65,7 @@ test('WN-163 an empty new note is saved before it is renamed', async (context) =
 test('LV-3 a new note that someone else also created needs no save', async (context) => {
   const { entry, api, after, theirs } = await open(context, {
     there: [],
-    begun: { kind: 'note', text: undefined, isWanted: true },
+    begun: { kind: 'note', text: undefined, savesAtOnce: true },
   });
   api.failures = [FULL_DISK];
   await after(1_000);

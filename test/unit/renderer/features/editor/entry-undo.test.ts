@@ -68,7 +68,7 @@ const [MILK, BREAD] = ['"a7k3f9a0x"', '"b7k3f9a0x"'];
 function shown(text: string): string {
   const parsed = parseSource(text);
   const items = 'root' in parsed ? readChecklist(parsed.root) : undefined;
-  return items?.map(({ text: words, done }) => `${done ? 'x' : '-'} ${words}`).join(', ') ?? 'broken';
+  return items?.map(({ text, done }) => `${done ? 'x' : '-'} ${text}`).join(', ') ?? 'broken';
 }
 
 test('WN-131 undoing a move keeps remote edits of the item', async (context) => {

@@ -342,7 +342,7 @@ test('WN-152 edits made during a refresh are kept', async (context) => {
 test('WN-163 a note is read-only while it is renamed', async (context) => {
   const { entry, api, moves, after } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
-  void moves.go({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
+  void moves.move({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
   entry.edit(`${TEXT}ab`, 'source', true);
   await after(1_000);
   assert.deepEqual(api.values(), [`${TEXT}a`], 'what was typed before is saved');
@@ -351,7 +351,7 @@ test('WN-163 a note is read-only while it is renamed', async (context) => {
 test('WN-163 edits are saved before a note is renamed', async (context) => {
   const { entry, api, moves } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
-  void moves.go({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
+  void moves.move({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
   await settle();
   assert.deepEqual(api.values(), [`${TEXT}a`]);
   assert.equal(await entry.settle(), true);
@@ -361,7 +361,7 @@ test('NT-11 following a link to a missing note writes nothing', async (context) 
   const gone = sibling('ada:1', null, { deleted: true });
   const { entry, api, after } = await open(context, {
     there: [gone],
-    begun: { kind: 'note', text: undefined, isWanted: false },
+    begun: { kind: 'note', text: undefined, savesAtOnce: false },
   });
   await after(10_000);
   entry.flush();
@@ -500,7 +500,7 @@ test('LV-5 a text that was opened again under a conflict is still saved', async 
 test('FM-12 invalid input survives closing the record', async (context) => {
   const { entry, api, after, again } = await open(context);
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
-  entry.heldBack = 'This is no number.';
+  entry.invalidReason = 'This is no number.';
   entry.storeInvalidInputs(held);
   entry.edit(`${TEXT}a`, 'source', true);
   await after(10_000);

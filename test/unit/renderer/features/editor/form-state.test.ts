@@ -23,13 +23,13 @@ function setUp(text: string, over: Given = {}) {
     contentType: 'application/json',
     readOnly: false,
     binary: false,
-    heldBack: null,
+    invalidReason: null,
     invalidInputs: [],
     storeInvalidInputs: (held) => void Object.assign(entry, { invalidInputs: held }),
     startedAs: null,
     setContentType: () => undefined,
     edit: (change, what, typing) => body.edit(change, what, typing),
-    endUndoStep: () => body.pause(),
+    endUndoStep: () => body.endUndoStep(),
     autosaveNow: () => undefined,
     undo: () => body.undo(),
     redo: () => body.redo(),
@@ -43,14 +43,14 @@ test('LV-48 a remotely removed item stays while it has the focus', () => {
   assert.ok(milk && bread && eggs);
   const { form } = setUp('{"a":1}');
   form.shownItems([milk, bread, eggs]);
-  form.writeIn({ item: 'Bread' });
+  form.setFocus({ item: 'Bread' });
   assert.deepEqual(form.shownItems([milk, eggs]), [milk, bread, eggs]);
   assert.deepEqual(form.shownItems([eggs]), [bread, eggs]);
-  form.writeIn(null);
+  form.setFocus(null);
   assert.deepEqual(form.shownItems([eggs]), [eggs], 'it is left');
 
   form.hidesDone = true;
-  form.writeIn({ item: 'Eggs' });
+  form.setFocus({ item: 'Eggs' });
   assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 1, 'others tick it');
   form.edit('items', () => '{"a":2}');
   assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 0, 'it is ticked here');
@@ -63,42 +63,45 @@ test('LV-48 a remotely removed field stays while it has the focus', () => {
   const names = (...fields: readonly (typeof room)[]): readonly string[] =>
     form.shownFields(fields).map(({ name }) => name);
   names(room, seats);
-  form.writeIn({ field: 'seats' });
+  form.setFocus({ field: 'seats' });
   assert.deepEqual(names(room), ['room', 'seats']);
   assert.deepEqual(names(room, seats), ['room', 'seats'], 'it is there again');
   assert.deepEqual(names(room), ['room', 'seats']);
-  form.writeIn({ field: 'room' });
+  form.setFocus({ field: 'room' });
   assert.deepEqual(names(room), ['room']);
 });
 
 test('FM-7 an invalid value is kept, delays saving, keeps the form', () => {
   const { entry, form } = setUp('{"a":1}');
   assert.equal(form.view, 'form');
-  form.hold('value of a', '1,', 'This is no number.');
-  assert.equal(entry.heldBack, 'This is no number.');
-  assert.deepEqual(form.heldAt('value of a'), { typed: '1,', why: 'This is no number.' });
+  form.setInvalid('value of a', '1,', 'This is no number.');
+  assert.equal(entry.invalidReason, 'This is no number.');
+  assert.deepEqual(form.invalidAt('value of a'), { typed: '1,', why: 'This is no number.' });
   assert.equal(form.show('source'), false);
-  form.hold('name of b', '', 'Give it a name.');
-  form.release('value of a');
-  assert.equal(entry.heldBack, 'Give it a name.');
-  form.release('name of b');
-  assert.equal(entry.heldBack, null);
+  form.setInvalid('name of b', '', 'Give it a name.');
+  form.clearInvalid('value of a');
+  assert.equal(entry.invalidReason, 'Give it a name.');
+  form.clearInvalid('name of b');
+  assert.equal(entry.invalidReason, null);
   assert.equal(form.show('source'), true);
 });
 
 test('FM-12 invalid input is restored to its field', () => {
   const before = setUp('{"a":1}');
-  before.form.hold('value of field-7', '12 pieces', 'This is no number.', 'a');
+  before.form.setInvalid('value of field-7', '12 pieces', 'This is no number.', 'a');
   const held = before.entry.invalidInputs;
   assert.deepEqual(held, [{ field: 'a', part: 'value', typed: '12 pieces', why: 'This is no number.' }]);
   const { entry, form } = setUp('{"a":1}');
   entry.storeInvalidInputs(held);
   const [field] = form.shownFields([{ name: 'a', kind: 'number', text: '1', written: '1' }]);
   assert.ok(field);
-  form.takeUp([field]);
-  assert.deepEqual([form.heldAt(`value of ${field.key}`)?.typed, entry.heldBack], ['12 pieces', 'This is no number.']);
-  form.release(`value of ${field.key}`);
-  assert.deepEqual([entry.invalidInputs, entry.heldBack], [[], null]);
+  form.restoreInvalid([field]);
+  assert.deepEqual(
+    [form.invalidAt(`value of ${field.key}`)?.typed, entry.invalidReason],
+    ['12 pieces', 'This is no number.'],
+  );
+  form.clearInvalid(`value of ${field.key}`);
+  assert.deepEqual([entry.invalidInputs, entry.invalidReason], [[], null]);
 });
 
 test('FM-12 invalid text follows its field, and delays no save once that is gone', () => {
@@ -108,35 +111,39 @@ test('FM-12 invalid text follows its field, and delays no save once that is gone
   const [a] = fields('a', 'b');
   assert.ok(a);
   const held = { part: 'value', typed: '12 pieces', why: 'This is no number.' };
-  form.hold(`value of ${a.key}`, held.typed, held.why, 'a');
+  form.setInvalid(`value of ${a.key}`, held.typed, held.why, 'a');
   form.renameField(`name of ${a.key}`, 'a', 'pieces');
-  assert.deepEqual(form.takeUp(fields('pieces', 'b')), []);
+  assert.deepEqual(form.restoreInvalid(fields('pieces', 'b')), []);
   assert.deepEqual(entry.invalidInputs, [{ field: 'pieces', ...held }]);
-  assert.deepEqual(form.takeUp(fields('b')), [{ field: 'pieces', ...held }], 'others have removed it');
-  assert.deepEqual([entry.invalidInputs, entry.heldBack, form.takeUp(fields('b'))], [[], null, []]);
+  assert.deepEqual(form.restoreInvalid(fields('b')), [{ field: 'pieces', ...held }], 'others have removed it');
+  assert.deepEqual([entry.invalidInputs, entry.invalidReason, form.restoreInvalid(fields('b'))], [[], null, []]);
 
   entry.storeInvalidInputs([{ field: 'a', ...held }]);
   entry.readOnly = true;
-  assert.deepEqual([form.takeUp(fields('b')), entry.invalidInputs.length], [[], 1], 'a merge may bring the field back');
+  assert.deepEqual(
+    [form.restoreInvalid(fields('b')), entry.invalidInputs.length],
+    [[], 1],
+    'a merge may bring the field back',
+  );
   entry.readOnly = false;
-  assert.deepEqual([form.takeUp(fields('b')).length, entry.invalidInputs], [1, []]);
+  assert.deepEqual([form.restoreInvalid(fields('b')).length, entry.invalidInputs], [1, []]);
 });
 
 test('FM-7 opening another version clears invalid input', () => {
   const { entry, form } = setUp('{"a":1}');
-  form.hold('value of a', '1,', 'This is no number.');
-  entry.heldBack = null;
-  assert.equal(form.heldAt('value of a'), undefined);
-  form.hold('value of b', 'x', 'No.');
-  assert.equal(form.heldAt('value of a'), undefined, 'nor does it come back');
+  form.setInvalid('value of a', '1,', 'This is no number.');
+  entry.invalidReason = null;
+  assert.equal(form.invalidAt('value of a'), undefined);
+  form.setInvalid('value of b', 'x', 'No.');
+  assert.equal(form.invalidAt('value of a'), undefined, 'nor does it come back');
 });
 
 test('FM-10 undo first removes invalid text', () => {
   const { entry, form } = setUp('{"a":1}');
   form.edit('a', () => '{"a":2}');
-  form.hold('value of a', '2,', 'This is no number.');
+  form.setInvalid('value of a', '2,', 'This is no number.');
   assert.equal(form.undo(), true);
-  assert.deepEqual([entry.text, entry.heldBack], ['{"a":2}', null]);
+  assert.deepEqual([entry.text, entry.invalidReason], ['{"a":2}', null]);
   assert.equal(form.undo(), true);
   assert.equal(entry.text, '{"a":1}');
 });
@@ -145,7 +152,7 @@ test('WN-131 undo in a form leaves what others wrote', () => {
   const { entry, body, form } = setUp('{"a":1,\n"b":1}');
   form.edit('a', (source) => source.replace('"a":1', '"a":2'));
   form.edit('a', (source) => source.replace('"a":2', '"a":3'), true);
-  form.pause();
+  form.endUndoStep();
   form.edit('a', (source) => source.replace('"a":3', '"a":4'), true);
   assert.equal(form.undo(), true);
   assert.equal(entry.text, '{"a":3,\n"b":1}', 'a pause ends a run of typing');

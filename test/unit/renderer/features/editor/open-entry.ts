@@ -5,7 +5,7 @@ import type { ApiEvent, Params, ReadResult, Sibling, WriteResult } from '../../.
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import { ClosedEntries } from '../../../../../renderer/features/editor/closed-entries.ts';
 import type { Draft } from '../../../../../renderer/features/editor/drafts.ts';
-import type { Begun } from '../../../../../renderer/context/overlays.svelte.ts';
+import type { NewKey } from '../../../../../renderer/context/overlays.svelte.ts';
 import { ReadAhead } from '../../../../../renderer/client/read-ahead.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { reading, sibling } from '../conflicts/support.ts';
@@ -60,7 +60,7 @@ export async function open(
     held,
     begun = null,
   }: {
-    begun?: Begun | null;
+    begun?: NewKey | null;
     there?: readonly Sibling[];
     primaries?: readonly string[];
     draft?: Draft;
@@ -121,8 +121,8 @@ export async function open(
     },
     status: { memberId: 'me', team: { teamId: 't' } },
     copiesByDefault: 2,
-    life: { id: WINDOW, living: () => Promise.resolve(new Set([WINDOW])) },
-    overlays: { takeKind: () => begun, isBegun: () => begun !== null },
+    presence: { id: WINDOW, openWindowIds: () => Promise.resolve(new Set([WINDOW])) },
+    overlays: { takeNewKey: () => begun, isNewKey: () => begun !== null },
     readAhead: new ReadAhead(),
     moves,
     beginBucket: () => Promise.resolve(),
@@ -148,9 +148,9 @@ export async function open(
   };
   /** Reopens the key. @param window The id of a new window; all other windows count as closed. */
   const again = async (window?: string): Promise<typeof entry> => {
-    const life = { id: window, living: () => Promise.resolve(new Set([window])) };
+    const presence = { id: window, openWindowIds: () => Promise.resolve(new Set([window])) };
     const next = new Entry(
-      window === undefined ? app : ({ ...app, life } as unknown as App),
+      window === undefined ? app : ({ ...app, presence } as unknown as App),
       closedEntries,
       NAME.bucket,
       NAME.key,

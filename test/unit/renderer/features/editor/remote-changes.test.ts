@@ -68,7 +68,7 @@ for (const isHeardFirst of [false, true]) {
     Object.assign(app.client, {
       history: () => answered.then(() => ({ versions: [{ value: 'A\n' }, { value: TEXT }] })),
     });
-    entry.heldBack = 'no number';
+    entry.invalidReason = 'no number';
     await moves.settle(NAME);
     await api.delete({ ...NAME, context: api.read.context });
     if (!isHeardFirst) moves.abandon(NAME);

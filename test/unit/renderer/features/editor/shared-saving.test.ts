@@ -45,7 +45,7 @@ test('LV-5 in a full storage a draft replaces an adopted one only if it fits', a
       items.set(item, stored);
     },
   };
-  const life = { id: 'open', living: () => Promise.resolve(new Set(['open'])) };
+  const life = { id: 'open', openWindowIds: () => Promise.resolve(new Set(['open'])) };
   const format = { encode: (text: string) => [JSON.stringify(text)], decode: String };
   const slot = new DraftSlot({ storage, life, format, prefix: 'p:' });
   assert.deepEqual(await slot.adopt(), ['old text']);

@@ -6,12 +6,12 @@ import { search, SearchQuery, setSearchQuery } from '@codemirror/search';
 import { EditorState, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { targetsIn } from '../../../../../main/shared/links/relink.ts';
-import { unseenPlaces } from '../../../../../renderer/features/notes/unseen-places.ts';
+import { hiddenRanges } from '../../../../../renderer/features/notes/hidden-ranges.ts';
 
 test('SE-2 a hit opens at the whole word in every script', async () => {
-  const { firstPlaceOf } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
+  const { firstMatchOf } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   const state = EditorState.create({ doc: 'हल्दी\nहिन्दी\nAchtung' });
-  const found = ['हिन्दी', '⚠️Achtung'].map((words) => firstPlaceOf(state, words));
+  const found = ['हिन्दी', '⚠️Achtung'].map((words) => firstMatchOf(state, words));
   assert.deepEqual(
     found.map((place) => state.sliceDoc(place?.from, place?.to)),
     ['हिन्दी', 'Achtung'],
@@ -19,25 +19,28 @@ test('SE-2 a hit opens at the whole word in every script', async () => {
 });
 
 test('WN-142 replace all keeps the targets of links and pictures', async () => {
-  const { replacedIn } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
+  const { matchesToReplace } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   const doc =
     'A lamp, ![lamp](lamp%201.jpg), [the lamp](Stock/lamp), [[Lamp]] [[Lamp|a lamp]] https://lamp.org <https://lamp.org>\n\n| lamp |\n| --- |\n| ![[lamp.png]] |';
-  const sought = { words: 'lamp', replacement: '', isExact: false, isWhole: false };
-  const { places, left } = replacedIn(EditorState.create({ doc, extensions: unseenPlaces.of(targetsIn) }), sought);
+  const sought = { text: 'lamp', replacement: '', isExact: false, isWhole: false };
+  const { places, left } = matchesToReplace(
+    EditorState.create({ doc, extensions: hiddenRanges.of(targetsIn) }),
+    sought,
+  );
   const after = places.toReversed().reduce((text, { from, to }) => `${text.slice(0, from)}desk${text.slice(to)}`, doc);
   assert.equal(
     after,
     'A desk, ![desk](lamp%201.jpg), [the desk](Stock/lamp), [[Lamp]] [[Lamp|a desk]] https://desk.org <https://desk.org>\n\n| desk |\n| --- |\n| ![[lamp.png]] |',
   );
   assert.equal(left, 5);
-  assert.equal(replacedIn(EditorState.create({ doc }), sought).left, 0, 'in the source one sees them');
+  assert.equal(matchesToReplace(EditorState.create({ doc }), sought).left, 0, 'in the source one sees them');
 });
 
 test("WN-142 replacing one by one keeps a picture's target", async () => {
   const { replaceSelected } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   let state = EditorState.create({
     doc: '![a lamp](lamp.jpg) lamp',
-    extensions: [search(), unseenPlaces.of(targetsIn)],
+    extensions: [search(), hiddenRanges.of(targetsIn)],
   });
   const view = {
     get state() {
@@ -52,10 +55,10 @@ test("WN-142 replacing one by one keeps a picture's target", async () => {
 });
 
 test('WN-142 replace all skips loose matches if exact ones exist', async () => {
-  const { replacedIn } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
+  const { matchesToReplace } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   const replaced = (doc: string, words: string) => {
     const state = EditorState.create({ doc });
-    const { places, left } = replacedIn(state, { words, replacement: '', isExact: false, isWhole: false });
+    const { places, left } = matchesToReplace(state, { text: words, replacement: '', isExact: false, isWhole: false });
     return [places.map(({ from, to }) => state.sliceDoc(from, to)), left];
   };
   assert.deepEqual(replaced('Schon gut, schön, scho\u0308n, schon', 'schon'), [['Schon', 'schon'], 2]);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 import type { DroppedFile } from '../../../../../renderer/features/files/dropped-files.ts';
-import { keepAllBeside, keepBeside } from '../../../../../renderer/features/files/attach.ts';
+import { attachAll, attachOrQueue } from '../../../../../renderer/features/files/attach.ts';
 
 const NOTE = { bucket: 'b', key: 'house/Meter' };
 const photo = (name: string): File => new File([name], name, { type: 'image/jpeg' });
@@ -41,7 +41,7 @@ test('FI-13 a photo waits for the connection and is written once', async () => {
   const { ports, puts, waiting } = member((attempt) =>
     attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null,
   );
-  const kept = keepBeside(ports, NOTE, photo('meter.jpg'));
+  const kept = attachOrQueue(ports, NOTE, photo('meter.jpg'));
   assert.deepEqual([...waiting], ['meter.jpg'], 'a window that ends now leaves its name');
   assert.equal(await kept, '![meter](meter.jpg)');
   assert.equal(waiting.size, 0);
@@ -51,7 +51,7 @@ test('FI-13 a photo waits for the connection and is written once', async () => {
 test('FI-13 a refused file moves to the upload list', async () => {
   const { ports, added, told } = member(() => new Error('The disk is full.'));
   const file = photo('meter.jpg');
-  assert.equal(await keepBeside(ports, NOTE, file), null);
+  assert.equal(await attachOrQueue(ports, NOTE, file), null);
   assert.deepEqual(added, [[{ bucket: 'b', folder: 'house/' }, [{ file, path: 'meter.jpg' }]]]);
   assert.match(told.join(), /^meter\.jpg is not in house\/Meter\. The disk is full\./);
 });
@@ -59,6 +59,6 @@ test('FI-13 a refused file moves to the upload list', async () => {
 test('FI-18 a field receives all dropped files in order', async () => {
   const { ports, added } = member((attempt) => (attempt === 2 ? new Error('The disk is full.') : null));
   const written: string[] = [];
-  await keepAllBeside(ports, NOTE, ['1.jpg', '2.jpg', '3.jpg'].map(photo), (markdown) => written.push(markdown) > 0);
+  await attachAll(ports, NOTE, ['1.jpg', '2.jpg', '3.jpg'].map(photo), (markdown) => written.push(markdown) > 0);
   assert.deepEqual([written, added.length], [['![1](1.jpg)', '![3](3.jpg)'], 1]);
 });

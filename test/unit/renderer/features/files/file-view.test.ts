@@ -2,7 +2,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, Sibling } from '../../../../../main/contract/index.ts';
-import type { SaveOutcome, WhileSaving } from '../../../../../renderer/ui/save-file.ts';
+import type { SaveOutcome, SaveOptions } from '../../../../../renderer/ui/save-file.ts';
 import type { FilePorts, FileView } from '../../../../../renderer/features/files/file-view.svelte.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 
@@ -16,7 +16,7 @@ interface Looked {
   readonly read: number[];
   readonly given: {
     readonly what: Blob | string;
-    readonly saving: WhileSaving;
+    readonly saving: SaveOptions;
     readonly end: (outcome: SaveOutcome) => void;
   }[];
   readonly notices: string[];
@@ -25,7 +25,7 @@ interface Looked {
 async function look(key: string, version: object, ports: Partial<FilePorts> = {}): Promise<Looked> {
   const { FileView: View } = await import('../../../../../renderer/features/files/file-view.svelte.ts');
   const [read, given, notices]: [number[], Looked['given'], string[]] = [[], [], []];
-  const give = (_name: string, what: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> =>
+  const give = (_name: string, what: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> =>
     new Promise((end) => given.push({ what, saving, end }));
   const file = new View(
     {
@@ -68,13 +68,13 @@ test('FI-14 a running save is never reported as an open', async () => {
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end({ outcome: 'saved', path: '/tmp/Plan.zip' });
   await opened;
-  assert.equal(file.said, 'Opened from /tmp/Plan.zip');
+  assert.equal(file.status, 'Opened from /tmp/Plan.zip');
   const saved = file.save();
-  assert.equal(file.said, '');
+  assert.equal(file.status, '');
   await holds(() => assert.equal(given.length, 2));
   given[1]?.end(SAVED);
   await saved;
-  assert.equal(file.said, 'Saved to /home/anna/Manual');
+  assert.equal(file.status, 'Saved to /home/anna/Manual');
 });
 
 test('FI-22 a large file is saved by streaming, and only once', async () => {
@@ -84,14 +84,14 @@ test('FI-22 a large file is saved by streaming, and only once', async () => {
   await holds(() => assert.equal(given.length, 1));
   assert.equal(given[0]?.what, ADDRESS);
   given[0]?.saving.onProgress?.(12_000_000);
-  assert.deepEqual(file.giving, { as: 'save', bytes: 12_000_000 });
+  assert.deepEqual(file.transfer, { as: 'save', bytes: 12_000_000 });
   await file.open();
   assert.equal(given.length, 1, 'one at a time');
   file.stop();
   assert.equal(given[0]?.saving.signal?.aborted, true);
   given[0]?.end({ outcome: 'cancelled', path: '' });
   await saved;
-  assert.deepEqual([file.giving, file.said, file.trouble, read], [null, '', '', []]);
+  assert.deepEqual([file.transfer, file.status, file.transferError, read], [null, '', '', []]);
 });
 
 test('FI-23 only the start of a large text file is read', async () => {
@@ -105,14 +105,14 @@ test('FI-23 a text preview uses the member’s decoding', async () => {
   const { file } = await look('Kunden.txt', fileOf('text/plain', 5), {
     client: { readFile: ({ asText }) => Promise.resolve({ bytes: 'R3L232U=', ...(asText === true && { text }) }) },
   });
-  await holds(() => assert.deepEqual([file.text, file.guessed], ['Größe', 'windows-1252']));
+  await holds(() => assert.deepEqual([file.text, file.guessedCharset], ['Größe', 'windows-1252']));
 });
 
 test('FI-23 a video streams from its URL; a phone asks before downloading', async () => {
   const { file, read } = await look('Tour.mp4', fileOf('video/mp4', 900_000_000));
   await holds(() => assert.equal(file.url, ADDRESS));
   const phone = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), { addressOf: () => Promise.resolve(null) });
-  await holds(() => assert.equal(phone.file.waitsForWord, true));
+  await holds(() => assert.equal(phone.file.needsConfirmation, true));
   assert.deepEqual([read, phone.read], [[], []]);
 });
 
@@ -135,11 +135,11 @@ test('FI-23 an unavailable preview is retried automatically', async () => {
       : Promise.reject(new Error('It is on a device that is off.'));
   const { file } = await look('Bins.txt', fileOf('text/plain', 4), { client: { readFile } });
   await holds(() => assert.equal(file.isMissing, true));
-  await file.again();
-  assert.equal(file.unseen, 'It is on a device that is off.', 'the words stay until it is there');
+  await file.retry();
+  assert.equal(file.previewError, 'It is on a device that is off.', 'the words stay until it is there');
   isThere = true;
-  await file.again();
-  assert.deepEqual([file.text, file.unseen, file.isMissing], ['Bins', '', false]);
+  await file.retry();
+  assert.deepEqual([file.text, file.previewError, file.isMissing], ['Bins', '', false]);
 });
 
 test('FI-23 an interrupted video resumes at the same position', async () => {
@@ -149,16 +149,16 @@ test('FI-23 an interrupted video resumes at the same position', async () => {
   const { file, given } = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), { client: { readFile } });
   await holds(() => assert.equal(file.url, ADDRESS));
   await file.onPreviewError(312, 0.4);
-  await file.again();
+  await file.retry();
   assert.deepEqual([file.url, file.isMissing], ['', true]);
   const saved = file.save();
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end(SAVED);
   await saved;
-  assert.match(file.unseen, /cannot be shown here/, 'saving it elsewhere changes nothing about that');
+  assert.match(file.previewError, /cannot be shown here/, 'saving it elsewhere changes nothing about that');
   isThere = true;
-  await file.again();
-  assert.deepEqual([file.url, file.place, file.unseen, file.isMissing], [ADDRESS, 312, '', false]);
+  await file.retry();
+  assert.deepEqual([file.url, file.resumeAtSeconds, file.previewError, file.isMissing], [ADDRESS, 312, '', false]);
   await file.onPreviewError(312, 0.4);
   assert.deepEqual([file.url, file.isMissing], ['', false], 'it is damaged there, and not tried for ever');
 });

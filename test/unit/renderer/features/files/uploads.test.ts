@@ -10,7 +10,8 @@ import { outcomeOf } from '../../../../../renderer/features/conflicts/model/outc
 import { reading, sibling } from '../conflicts/support.ts';
 import '../../svelte-modules.ts';
 
-const { GONE_AFTER_MS, LeftUploads } = await import('../../../../../renderer/features/files/left-uploads.ts');
+const { HEARTBEAT_TIMEOUT_MS, UnfinishedUploads } =
+  await import('../../../../../renderer/features/files/unfinished-uploads.ts');
 const { Uploads } = await import('../../../../../renderer/features/files/uploads.svelte.ts');
 
 const WRITTEN = { context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false };
@@ -42,7 +43,7 @@ test('FI-15 a team’s first file creates a folder', () => {
   const put = () => Promise.resolve(WRITTEN);
   assert.deepEqual([uploadsWith(put, true).place, uploadsWith(put).place], [{ bucket: 'Notes', folder: '' }, null]);
   const uploads = uploadsWith(put, true);
-  const leave = uploads.look(PLACE);
+  const leave = uploads.setDropTarget(PLACE);
   assert.equal(uploads.place, PLACE);
   leave();
   assert.equal(uploads.place?.bucket, 'Notes');
@@ -56,7 +57,7 @@ test('FI-15 a failed upload shows its error and can be retried', async () => {
   uploads.add(PLACE, [fileOf('a.png'), fileOf('b.png')]);
   await soon(() => Promise.resolve(assert.ok(!uploads.isBusy)));
   assert.deepEqual(
-    uploads.all.map(({ stage, trouble }) => [stage, trouble]),
+    uploads.all.map(({ stage, error }) => [stage, error]),
     [
       ['failed', 'the disk is full'],
       ['done', ''],
@@ -136,7 +137,7 @@ test('FI-26 a window lists the unfinished uploads of a closed window', async (co
       client,
       beginBucket: () => Promise.resolve(),
       isWithoutFolders: () => false,
-      left: new LeftUploads(storage, window),
+      left: new UnfinishedUploads(storage, window),
     });
   };
   const first = open('first');
@@ -145,12 +146,12 @@ test('FI-26 a window lists the unfinished uploads of a closed window', async (co
   first.attaching({ title: 'there.jpg', size: 1, bucket: 'b' })();
   context.mock.timers.tick(30_000);
   const second = open('second');
-  context.mock.timers.tick(GONE_AFTER_MS);
+  context.mock.timers.tick(HEARTBEAT_TIMEOUT_MS);
   assert.deepEqual(second.all, [], 'the first one goes on');
   const ended = [...items];
   arrived();
   items.clear();
-  context.mock.timers.setTime(Date.now() + 2 * GONE_AFTER_MS);
+  context.mock.timers.setTime(Date.now() + 2 * HEARTBEAT_TIMEOUT_MS);
   for (const [name, value] of ended) items.set(name, value);
   const third = open('third');
   assert.deepEqual(
@@ -160,7 +161,7 @@ test('FI-26 a window lists the unfinished uploads of a closed window', async (co
       ['meter.jpg', 'lost'],
     ],
   );
-  assert.match(third.all[0]?.trouble ?? '', /closed before all of it was there/);
+  assert.match(third.all[0]?.error ?? '', /closed before all of it was there/);
   assert.equal(items.size, 1, 'until it is there, or given up');
   isStuck = false;
   third.dismiss(third.all[1]?.id ?? 0);

@@ -9,7 +9,7 @@ import { FirstPage } from '../../../../../renderer/client/first-page.ts';
 import { NotePictures } from '../../../../../renderer/features/folders/note-pictures.ts';
 import {
   entriesIn,
-  grown,
+  appendEntries,
   idOf,
   isFolder,
   lastKeyIn,
@@ -30,7 +30,7 @@ const name = (at: number): string => String(at).padStart(6, '0');
 const many = (count: number, before = ''): string[] => Array.from({ length: count }, (_, at) => before + name(at));
 const settle = (ms = 0): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const shown = (entries: readonly ListEntry[]): string[] =>
-  entries.map((entry) => (isFolder(entry) ? `${entry.name} ${entry.keys}${entry.isPassed ? '+' : ''}` : entry.key));
+  entries.map((entry) => (isFolder(entry) ? `${entry.name} ${entry.keys}${entry.isSkipped ? '+' : ''}` : entry.key));
 
 async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
   const world = {
@@ -225,14 +225,14 @@ test('WN-33 a reload fetches as many rows as were loaded', async () => {
 test('WN-33 the prefetched first page is not requested again', async () => {
   const firstPage = new FirstPage();
   const { world, api, open } = await setUp(['a', 'b'], firstPage);
-  firstPage.ask(api, 'b');
+  firstPage.prefetch(api, 'b');
   assert.deepEqual(shown((await open()).entries), ['a', 'b']);
   assert.equal(world.asked.length, 1);
-  firstPage.ask(api, 'b');
+  firstPage.prefetch(api, 'b');
   world.keys.push('c');
   firstPage.drop();
   assert.deepEqual(shown((await open()).entries), ['a', 'b', 'c']);
-  firstPage.ask(api, 'other');
+  firstPage.prefetch(api, 'other');
   await open();
   assert.equal(firstPage.take('other'), undefined);
 });
@@ -256,10 +256,10 @@ test('WN-33 appending pages loses no rows', () => {
   for (const folder of ['', 'd/']) {
     for (let at = 0; at <= rows.length; at += 1) {
       const [first, more] = [rows.slice(0, at), rows.slice(at)].map((part) => entriesIn(part, folder, false));
-      assert.deepEqual(grown(first ?? [], more ?? []), entriesIn(rows, folder, false), `${folder} at ${at}`);
+      assert.deepEqual(appendEntries(first ?? [], more ?? []), entriesIn(rows, folder, false), `${folder} at ${at}`);
     }
   }
-  assert.deepEqual(grown(rows.slice(0, 3), rows.slice(3)), entriesIn(rows, '', true));
+  assert.deepEqual(appendEntries(rows.slice(0, 3), rows.slice(3)), entriesIn(rows, '', true));
 });
 
 test('WN-33 the skip cursor sorts after the keys of its folder', () => {
@@ -322,7 +322,7 @@ test('WN-228 pictures in notes are listed on demand, others always', async () =>
   world.texts.set('Rounds', 'Look: ![Valve](Valve.png) and ![[Valve 1.png]], not `![x](Album.png)`');
   const browser = await open();
   assert.deepEqual(shown(browser.entries), ['away/ 1', 'Album.png', 'Rounds', 'Rounds 2']);
-  assert.equal(browser.inNotes, 2);
+  assert.equal(browser.embeddedPictureCount, 2);
   browser.withPictures = true;
   assert.equal(browser.entries.length, 6);
   browser.withPictures = false;
@@ -340,7 +340,7 @@ test('WN-228 pictures in notes are listed on demand, others always', async () =>
   world.texts.set('Rounds 2', '![](Now.png)');
   world.writtenAt = '2026-11-20T14:03:00.000Z';
   await tell('Rounds 2');
-  assert.deepEqual([browser.entries.length, browser.inNotes], [4, 3]);
+  assert.deepEqual([browser.entries.length, browser.embeddedPictureCount], [4, 3]);
   browser.close();
 });
 
@@ -362,10 +362,10 @@ test('WN-228 a changed note’s pictures stay hidden while it is rechecked', asy
     answer?.();
     await settle();
   };
-  pictures.look(rowsAt('1'));
+  pictures.update(rowsAt('1'));
   await answered();
   assert.deepEqual([pictures.has('Valve.png'), pictures.count], [true, 1]);
-  pictures.look(rowsAt('2'));
+  pictures.update(rowsAt('2'));
   assert.deepEqual([pictures.has('Valve.png'), pictures.count], [true, 1], 'nobody has answered yet');
   shows.clear();
   await answered();

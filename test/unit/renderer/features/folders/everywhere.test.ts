@@ -27,29 +27,29 @@ function setUp() {
 
 test('WN-151 the prompt is checked once, and again only with more devices', async () => {
   const { world, everywhere } = setUp();
-  await everywhere.look(members(1));
+  await everywhere.check(members(1));
   assert.equal(world.asked, 0, 'one device has everything');
-  for (let time = 0; time < 3; time += 1) await everywhere.look(members(5));
+  for (let time = 0; time < 3; time += 1) await everywhere.check(members(5));
   assert.deepEqual([world.asked, everywhere.offer], [1, OFFER]);
   await everywhere.answer(false);
   assert.deepEqual([world.answers, everywhere.offer], [[false], null]);
   world.offer = null;
-  await everywhere.look(members(6));
+  await everywhere.check(members(6));
   assert.deepEqual([world.asked, everywhere.offer], [2, null]);
 });
 
 test('WN-151 the prompt stays if saving the answer fails', async () => {
   const { world, everywhere } = setUp();
   world.fails = true;
-  await everywhere.look(members(5));
+  await everywhere.check(members(5));
   assert.equal(everywhere.offer, null);
   world.fails = false;
-  await everywhere.look(members(5));
+  await everywhere.check(members(5));
   assert.equal(everywhere.offer, OFFER, 'it is asked for again');
   world.fails = true;
   await assert.rejects(everywhere.answer(true));
   assert.deepEqual([everywhere.offer, everywhere.isAnswering], [OFFER, false]);
-  everywhere.putAway();
-  await everywhere.look(members(7));
+  everywhere.dismiss();
+  await everywhere.check(members(7));
   assert.equal(everywhere.offer, null, 'put away is put away');
 });

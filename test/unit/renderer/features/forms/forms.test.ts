@@ -8,29 +8,29 @@ import {
   removeItem,
   setItemDone,
   setItemText,
-  withKept,
+  reuseUnchanged,
 } from '../../../../../renderer/features/forms/checklist.ts';
-import { enter, paste, placeWords, remove, shift } from '../../../../../renderer/features/forms/checklist-moves.ts';
+import { enter, paste, positionText, remove, shift } from '../../../../../renderer/features/forms/checklist-moves.ts';
 import { FieldMemory } from '../../../../../renderer/features/forms/field-memory.ts';
-import { faultWords, parseSource } from '../../../../../main/shared/merge/json-source.ts';
+import { formatJsonError, parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { pastedItems } from '../../../../../renderer/features/forms/pasted.ts';
 import {
   addField,
   convert,
-  fieldNameFault,
+  fieldNameError,
   parseInput,
   readRecord,
   removeField,
   renameField,
   setField,
-  startOf,
+  initialValue,
   type RecordField,
 } from '../../../../../main/shared/fields/record.ts';
 import { shapeOf } from '../../../../../renderer/features/forms/shape.ts';
 import { fromField } from '../../../../../main/shared/fields/text-field.ts';
 import { kindOfName, templateOf, TEMPLATES, typeOf } from '../../../../../renderer/features/forms/templates.ts';
 import { replacement } from '../../../../../main/shared/merge/changes.ts';
-import { edited, opened, undone } from '../../../../../renderer/features/text/own-edits.ts';
+import { edited, opened, undone } from '../../../../../renderer/features/text/undo-history.ts';
 
 function fieldsOf(source: string): readonly RecordField[] {
   const parsed = parseSource(source);
@@ -79,7 +79,7 @@ test('FM-1 a parse error gives its line and column', () => {
   for (const [source, words] of faults) {
     const parsed = parseSource(source);
     assert.ok('fault' in parsed, source);
-    assert.match(faultWords(source, parsed.fault), words);
+    assert.match(formatJsonError(source, parsed.fault), words);
   }
 });
 
@@ -173,9 +173,9 @@ test('FM-7 each kind of field accepts its own values', () => {
   assert.match(inputError('number', '') ?? '', /Write a number/);
   for (const typed of ['01', '1.', '.5', '+1', 'NaN', '5 kg', '0x1'])
     assert.match(inputError('number', typed) ?? '', /no number/, typed);
-  assert.match(fieldNameFault(' ', []) ?? '', /name/);
-  assert.match(fieldNameFault('a', ['a']) ?? '', /Another/);
-  assert.equal(fieldNameFault('b', ['a']), null);
+  assert.match(fieldNameError(' ', []) ?? '', /name/);
+  assert.match(fieldNameError('a', ['a']) ?? '', /Another/);
+  assert.equal(fieldNameError('b', ['a']), null);
 });
 
 test('FM-6 a change of kind loses nothing', () => {
@@ -195,7 +195,7 @@ test('FM-6 a change of kind loses nothing', () => {
     ['"{\\"a\\":1}"', undefined, '0', undefined],
   );
   assert.deepEqual([to('"\\u00e9"', 'text'), to('"\\u00e9"', 'json')], ['"\\u00e9"', '"\\u00e9"']);
-  assert.equal(startOf('date', '2026-11-20'), '"2026-11-20"');
+  assert.equal(initialValue('date', '2026-11-20'), '"2026-11-20"');
 });
 
 test('FM-6 a field keeps its place and kind while edited', () => {
@@ -255,7 +255,7 @@ test('FM-3 an item moves past visible ones, up to the ends', () => {
   assert.deepEqual(keys(shift(LIST, items, items, '1', 1)), ['2', '1', '3']);
   assert.deepEqual(keys(shift(LIST, items, shown, '3', -1)), ['3', '1', '2']);
   assert.equal(shift(LIST, items, shown, '3', 1), undefined);
-  assert.equal(placeWords(items, '3'), 'Place 3 of 3');
+  assert.equal(positionText(items, '3'), 'Place 3 of 3');
 });
 
 test('FM-6 a checklist stays a checklist after a paste from an office program', () => {
@@ -408,7 +408,7 @@ test('FM-11 a keystroke reuses the objects of all other items', () => {
   }));
   const source = JSON.stringify({ items });
   const before = itemsOf(source);
-  const kept = (next: string) => withKept(before, itemsOf(next));
+  const kept = (next: string) => reuseUnchanged(before, itemsOf(next));
   const typed = kept(setItemText(source, '"i7"', 'Item 7x'));
   assert.deepEqual(
     typed.map((item, at) => item === before[at]),

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { valueWords } from '../../../../../renderer/features/history/change-words.ts';
+import { formatValue } from '../../../../../renderer/features/history/describe-change.ts';
 import { compare } from '../../../../../renderer/features/history/compare.ts';
 import { fieldDiff, FIELDS_MAX } from '../../../../../renderer/features/history/field-diff.ts';
 import { recordSaves } from '../../../../../renderer/features/history/record-saves.ts';
@@ -117,15 +117,15 @@ test('TS-14 the history of a record says what each save changed', () => {
   const words = [...saves].map(([dot, { fields, isOfMany }]) => [
     dot,
     isOfMany,
-    ...fields.map(({ path, before, after }) => `${path}: ${valueWords(before)} → ${valueWords(after)}`),
+    ...fields.map(({ path, before, after }) => `${path}: ${formatValue(before)} → ${formatValue(after)}`),
   ]);
   assert.deepEqual(words, [
     ['d:1', false, 'owner: none → Ada'],
     ['c:1', true, 'room: B12 → B14', 'done: no → none'],
   ]);
   assert.equal(recordSaves([sibling('b:1', 'x'), sibling('a:1', 'y')], 9).size, 0, 'a note has no fields');
-  assert.equal(valueWords([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
-  assert.equal(valueWords('ab🎉c', 3), 'ab…', 'no half of a character');
+  assert.equal(formatValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
+  assert.equal(formatValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
 test('TS-14 a concurrent save is not shown as reverting the other', () => {

@@ -21,7 +21,7 @@ registerHooks({
 });
 const { CallError } = await import('../../../../../renderer/client/client.ts');
 const { Deletion } = await import('../../../../../renderer/features/history/deletion.svelte.ts');
-const { putOrHere } = await import('../../../../../renderer/client/writing.ts');
+const { putWithFallback } = await import('../../../../../renderer/client/writing.ts');
 const { NAME, open } = await import('../editor/open-entry.ts');
 
 /** There are no unsaved edits. */
@@ -81,7 +81,7 @@ test('TS-128 a write made after the confirmation opened survives', async () => {
     read = at('shown', 'ada:1');
     const deletion = new Deletion({ moves, client, status: { memberId: 'me' } } as unknown as App);
     deletion.ask({ bucket: 'b', key: 'k' });
-    if (since === 'me:1') await putOrHere(client, typed);
+    if (since === 'me:1') await putWithFallback(client, typed);
     read = at(`with ${since}`, since);
     await deletion.confirm(() => undefined);
   }
@@ -233,7 +233,7 @@ test('TS-128 unsaved edits are saved before their note is deleted', async () => 
   const api = withMemberCalls(new FakeApi([sibling('me:0', 'one')]));
   const old = api.read.context;
   const settle = () =>
-    putOrHere(api, {
+    putWithFallback(api, {
       bucket: 'b',
       key: 'k',
       value: 'one a',
@@ -256,7 +256,7 @@ test('TS-128 invalid unsaved input does not recreate a deleted record', async (c
     there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })],
   });
   entry.edit('{"price":12}', 'price', true);
-  entry.heldBack = 'This is no number.';
+  entry.invalidReason = 'This is no number.';
   const deletion = new Deletion({ ...app, client: withMemberCalls(app.client) } as unknown as App);
   deletion.ask(NAME);
   await deletion.confirm(() => entry.close());

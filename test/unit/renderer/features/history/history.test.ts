@@ -3,7 +3,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, BucketInfo, HistoryResult, Sibling, Params } from '../../../../../main/contract/index.ts';
-import { emptyWords, historyNotes } from '../../../../../renderer/client/history-messages.ts';
+import { emptyHistoryText, historyNotes } from '../../../../../renderer/client/history-text.ts';
 import type { HistoryPorts } from '../../../../../renderer/features/history/key-history.svelte.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
@@ -125,7 +125,7 @@ test('LV-26 a merge is taken apart into its versions', async () => {
     undefined,
     merge,
   );
-  await history.takeApart();
+  await history.undoMerge();
   assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
   assert.deepEqual(
     [fake.read.base?.value, fake.read.baseIsOld],
@@ -157,7 +157,7 @@ test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () 
       ...Array.from({ length: writes }, () => undefined),
       { code: 'OVERLOADED', message: 'Too much to do.' },
     ];
-    await first.takeApart();
+    await first.undoMerge();
     assert.ok(fake.values().includes('A\n\nB\n'), `after ${writes} writes`);
     first.close();
     world.unread = new CallError('QUORUM_UNREACHABLE', 'The others are away for a moment.');
@@ -169,7 +169,7 @@ test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () 
       said.map(({ words }) => words),
       [`${writes === 0 ? 'Nothing was brought back' : 'Not all versions are back'}: Too much to do.`],
     );
-    await (writes === 0 ? history.takeApart() : history.goOn());
+    await (writes === 0 ? history.undoMerge() : history.resume());
     assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
     assert.deepEqual(
       [history.unfinished, (await open()).unfinished, fake.writes.length],
@@ -259,7 +259,7 @@ test('TS-5 a history follows its key and survives failures', async () => {
 test('TS-5 a history reports which versions may be missing', () => {
   const nameOf = (id: string): string => id.toUpperCase();
   const words = (answer: Parameters<typeof historyNotes>[0]): string[] =>
-    historyNotes(answer, KEPT, nameOf).map(({ kind, words: said }) => `${kind}: ${said}`);
+    historyNotes(answer, KEPT, nameOf).map(({ kind, text: said }) => `${kind}: ${said}`);
   assert.deepEqual(words({ versions: [] }), []);
   assert.deepEqual(words({ versions: OLD }), [
     'bounded: What was before these may be gone: each device keeps the last 2 versions that it saw replaced, and older ones further and further apart, for 30 days.',
@@ -279,22 +279,25 @@ test('TS-5 a history reports which versions may be missing', () => {
 
 test('TS-5 an empty history says why', () => {
   assert.match(
-    emptyWords({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
+    emptyHistoryText({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
     /keeps no earlier versions/,
   );
   assert.match(
-    emptyWords({ versions: [], partial: { silent: ['a'], cut: false } }, KEPT, true).text,
+    emptyHistoryText({ versions: [], partial: { silent: ['a'], cut: false } }, KEPT, true).text,
     /once they are back/,
   );
   assert.match(
-    emptyWords({ versions: [] }, KEPT, true).text,
+    emptyHistoryText({ versions: [] }, KEPT, true).text,
     /nowhere any more\. Each device keeps the last 2 versions/,
   );
   assert.match(
-    emptyWords({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,
+    emptyHistoryText({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,
     /the last version that it saw replaced, and older ones further and further apart, for one day/,
   );
-  assert.match(emptyWords({ versions: [] }, null, false).text, /Nothing was replaced yet, or it is too long ago\.$/);
+  assert.match(
+    emptyHistoryText({ versions: [] }, null, false).text,
+    /Nothing was replaced yet, or it is too long ago\.$/,
+  );
 });
 
 test('TS-9 undeleting brings the newest version with a value', () => {

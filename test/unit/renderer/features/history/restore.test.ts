@@ -4,21 +4,21 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, RestoredKey, RestorePart } from '../../../../../main/contract/index.ts';
 import { sibling } from '../conflicts/support.ts';
-import { dateWriting } from '../../../../../renderer/ui/english-dates.ts';
-import { changeWords } from '../../../../../renderer/features/history/change-words.ts';
-import { manyChanged, momentBefore } from '../../../../../renderer/features/history/many-changed.ts';
-import { momentFormats, momentWords } from '../../../../../renderer/client/timestamps.ts';
-import { readMoment } from '../../../../../renderer/features/history/read-moment.ts';
+import { dateLocale } from '../../../../../renderer/ui/date-format.ts';
+import { describeChange } from '../../../../../renderer/features/history/describe-change.ts';
+import { findBulkEdits, timeBefore } from '../../../../../renderer/features/history/bulk-edits.ts';
+import { timestampFormats, formatTimestamp } from '../../../../../renderer/client/timestamps.ts';
+import { parsePastTime } from '../../../../../renderer/features/history/parse-time.ts';
 
 const READ = { context: 'c', replies: [], needed: 1, acks: 1 } as const;
-const { GoingBack } = await import('../../../../../renderer/features/history/restore.svelte.ts');
+const { FolderRestore } = await import('../../../../../renderer/features/history/restore.svelte.ts');
 const { CallError } = await import('../../../../../renderer/client/client.ts');
-const { WentBack } = await import('../../../../../renderer/context/restores.svelte.ts');
+const { Restores } = await import('../../../../../renderer/context/restores.svelte.ts');
 
 const NOW = new Date(2026, 11, 21, 9, 30).getTime();
 const KEYS = Array.from({ length: 120 }, (_, at) => `k${String(at).padStart(3, '0')}`);
 
-const [WHOLE_DAY, HALF_DAYS] = ['de-DE', 'en-US'].map((language) => momentFormats(dateWriting(language)));
+const [WHOLE_DAY, HALF_DAYS] = ['de-DE', 'en-US'].map((language) => timestampFormats(dateLocale(language)));
 const TIMES = [
   new Date(2026, 11, 21, 8, 5),
   new Date(2026, 11, 20, 16, 40),
@@ -29,7 +29,7 @@ const TIMES = [
 
 test('TS-122 a version is labelled with its day and time', () => {
   const said = (formats = WHOLE_DAY): string[] =>
-    TIMES.map((at) => momentWords(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
+    TIMES.map((at) => formatTimestamp(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
   assert.deepEqual(said(), [
     'Today, 08:05',
     'Yesterday, 16:40',
@@ -44,13 +44,13 @@ test('TS-122 a version is labelled with its day and time', () => {
     'March 3, 2:02 PM',
     'December 20, 2025, 12:00 AM',
   ]);
-  assert.equal(momentWords('?', NOW), 'Unknown time');
+  assert.equal(formatTimestamp('?', NOW), 'Unknown time');
 });
 
 test('TS-122 a displayed time can be typed back in', () => {
   for (const at of TIMES) {
     for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
-      assert.equal(readMoment(momentWords(at.toISOString(), NOW, formats), NOW), at.getTime());
+      assert.equal(parsePastTime(formatTimestamp(at.toISOString(), NOW, formats), NOW), at.getTime());
   }
 });
 
@@ -98,9 +98,9 @@ const MEANT: readonly [
 
 test('TS-122 a time is read as people type it', () => {
   for (const [typed, year, month, day, hour, minute] of MEANT) {
-    assert.equal(readMoment(typed, NOW, false), new Date(year, month - 1, day, hour, minute).getTime(), typed);
+    assert.equal(parsePastTime(typed, NOW, false), new Date(year, month - 1, day, hour, minute).getTime(), typed);
   }
-  assert.equal(readMoment('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
+  assert.equal(parsePastTime('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
 });
 
 test('TS-122 a day without a time means the end of that day', () => {
@@ -115,11 +115,11 @@ test('TS-122 a day without a time means the end of that day', () => {
     ['last night', 20],
     ['yesterday evening', 20],
   ] as const) {
-    assert.equal(readMoment(typed, NOW), new Date(2026, 11, day + 1).getTime() - 1, typed);
+    assert.equal(parsePastTime(typed, NOW), new Date(2026, 11, day + 1).getTime() - 1, typed);
   }
-  assert.equal(readMoment('yesterday morning', NOW), new Date(2026, 11, 20, 12).getTime() - 1);
+  assert.equal(parsePastTime('yesterday morning', NOW), new Date(2026, 11, 20, 12).getTime() - 1);
   assert.equal(
-    readMoment('a month ago', new Date(2026, 11, 31, 9, 30).getTime()),
+    parsePastTime('a month ago', new Date(2026, 11, 31, 9, 30).getTime()),
     new Date(2026, 10, 30, 9, 30).getTime(),
     'November has no 31st',
   );
@@ -127,7 +127,7 @@ test('TS-122 a day without a time means the end of that day', () => {
 
 test('TS-122 invalid and future times are refused with a reason', () => {
   for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
-    assert.match(String(readMoment(wrong, NOW)), /Type it like/, wrong);
+    assert.match(String(parsePastTime(wrong, NOW)), /Type it like/, wrong);
   for (const wrong of [
     'yesterday 16:40 pm',
     'yesterday 25:00',
@@ -136,10 +136,10 @@ test('TS-122 invalid and future times are refused with a reason', () => {
     '2026-12-20 24:00',
     '31.2. 10:00',
   ])
-    assert.match(String(readMoment(wrong, NOW)), /no such time/, wrong);
+    assert.match(String(parsePastTime(wrong, NOW)), /no such time/, wrong);
   for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00'])
-    assert.match(String(readMoment(wrong, NOW)), /still to come/, wrong);
-  assert.match(String(readMoment('today', NOW)), /type a time as well/);
+    assert.match(String(parsePastTime(wrong, NOW)), /still to come/, wrong);
+  assert.match(String(parsePastTime('today', NOW)), /type a time as well/);
 });
 
 /** Records written one second apart. */
@@ -153,7 +153,7 @@ const clock = (hour: number, second = 0, minute = 0): number => new Date(2026, 1
 
 test('TS-121 a bulk edit is suggested as a restore point', () => {
   assert.deepEqual(
-    manyChanged([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
+    findBulkEdits([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
     [
       { by: 'ben', count: 30, firstMs: clock(17), lastMs: clock(17, 29) },
       { by: 'ann', count: 7, firstMs: clock(14), lastMs: clock(14, 6) },
@@ -165,7 +165,7 @@ test('TS-121 a bulk edit is suggested as a restore point', () => {
 test('TS-121 two passes over the same records are two bulk edits', () => {
   const [first, second] = [work('ann', 30, 14), work('ann', 20, 14, 5, 4)];
   assert.deepEqual(
-    manyChanged([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
+    findBulkEdits([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
     [
       [20, clock(14, 5, 4)],
       [30, clock(14)],
@@ -173,21 +173,21 @@ test('TS-121 two passes over the same records are two bulk edits', () => {
   );
   const oneByOne = work('ann', 30, 14).flatMap((write) => [write, write, write]);
   assert.deepEqual(
-    manyChanged(oneByOne).map(({ count }) => count),
+    findBulkEdits(oneByOne).map(({ count }) => count),
     [30],
     'three cells of each record',
   );
 });
 
 test('TS-121 with an incomplete history the restore point precedes the whole edit', () => {
-  const [anns = assert.fail()] = manyChanged(work('ann', 20, 14, 10));
+  const [anns = assert.fail()] = findBulkEdits(work('ann', 20, 14, 10));
   assert.equal(
-    momentBefore(anns, work('ann', 20, 14, 10)),
+    timeBefore(anns, work('ann', 20, 14, 10)),
     clock(14, 10) - 600_000,
     'before anything that may belong to it',
   );
   assert.equal(
-    momentBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]),
+    timeBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]),
     clock(14, 2),
     'what others wrote before it stays',
   );
@@ -213,19 +213,19 @@ test('TS-121 histories reveal the exact start of a hidden bulk edit', async () =
     });
   };
   const calls = { ...api(), keys: () => Promise.resolve({ keys: now }), history };
-  const back = new GoingBack(calls, 'b', null);
+  const back = new FolderRestore(calls, 'b', null);
   await back.suggest();
   assert.deepEqual(asked, KEYS.slice(0, 30));
   assert.deepEqual(
-    back.many.map(({ by, count, beforeMs }) => [by, count, beforeMs]),
+    back.bulkEdits.map(({ by, count, beforeMs }) => [by, count, beforeMs]),
     [
       ['ben', 10, clock(15) - 1],
       ['ann', 20, clock(14, 0, 5) - 1],
       ['ann', 30, clock(14) - 1],
     ],
   );
-  const { beforeMs } = back.many.at(-1) ?? assert.fail();
-  await back.look(beforeMs);
+  const { beforeMs } = back.bulkEdits.at(-1) ?? assert.fail();
+  await back.preview(beforeMs);
   assert.deepEqual([back.at, calls.asked[0]?.at], [beforeMs, new Date(beforeMs).toISOString()]);
   back.time = '2026-03-02 16:40';
   assert.equal(back.at, beforeMs, 'what is typed for another look changes nothing of this one');
@@ -236,29 +236,29 @@ test('TS-121 a preview ignores responses for the previous time', async () => {
   const slow = Promise.withResolvers<undefined>();
   const answers = [slow.promise.then(() => version('{"n":1}')), Promise.resolve(version('{"n":2}'))];
   const history = async () => ({ ...READ, versions: [(await answers.shift()) ?? assert.fail()] });
-  const back = new GoingBack(
+  const back = new FolderRestore(
     { ...api(), history, get: () => Promise.resolve({ ...READ, siblings: [version('{"n":3}')] }) },
     'b',
     ['k000'],
   );
-  await back.look(1);
+  await back.preview(1);
   const first = back.describe(back.found);
-  await back.look(2);
+  await back.preview(2);
   slow.resolve(undefined);
   await first;
   await back.describe(back.found);
-  assert.deepEqual([...back.words], [['k000', 'n: 3 → 2']]);
+  assert.deepEqual([...back.descriptions], [['k000', 'n: 3 → 2']]);
 });
 
 test('TS-121 a preview says what becomes of each record', async () => {
   const was = (value: string, contentType = 'application/json') => sibling('a:1', value, { contentType });
   const now = (value: string, contentType = 'application/json') => sibling('b:2', value, { contentType });
   assert.equal(
-    changeWords(was('{"room":"A2","owner":"Ben","n":1}'), now('{"room":"Store","owner":"","n":1}')),
+    describeChange(was('{"room":"A2","owner":"Ben","n":1}'), now('{"room":"Store","owner":"","n":1}')),
     'room: Store → A2 · owner: empty → Ben',
   );
   assert.equal(
-    changeWords(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')),
+    describeChange(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')),
     '2 lines back, 1 line gone',
   );
   const calls = {
@@ -266,10 +266,10 @@ test('TS-121 a preview says what becomes of each record', async () => {
     history: () => Promise.resolve({ ...READ, versions: [was('{"n":1}')] }),
     get: () => Promise.resolve({ ...READ, siblings: [now('{"n":2}')] }),
   };
-  const back = new GoingBack(calls, 'b', ['k000']);
-  await back.look();
+  const back = new FolderRestore(calls, 'b', ['k000']);
+  await back.preview();
   await back.describe(back.found);
-  assert.deepEqual([...back.words], [['k000', 'n: 2 → 1']]);
+  assert.deepEqual([...back.descriptions], [['k000', 'n: 2 → 1']]);
 });
 
 /** Every second record differed at that time, and the state of the last record is unknown. */
@@ -305,12 +305,12 @@ function api() {
 
 test('TS-122 a folder goes back in steps and returns by undo', async () => {
   const calls = api();
-  const back = new GoingBack(calls, 'b', null);
+  const back = new FolderRestore(calls, 'b', null);
   back.time = 'soon';
-  await back.look();
-  assert.deepEqual([back.phase, back.fault === null, calls.asked.length], ['choose', false, 0]);
+  await back.preview();
+  assert.deepEqual([back.phase, back.timeError === null, calls.asked.length], ['choose', false, 0]);
   back.time = '2026-03-02 16:40';
-  await back.look();
+  await back.preview();
   assert.deepEqual(
     [back.phase, back.found.length, back.unchanged, back.unknown, back.done],
     ['review', 60, 59, ['k119'], 120],
@@ -323,29 +323,29 @@ test('TS-122 a folder goes back in steps and returns by undo', async () => {
 });
 
 test('TS-121 the undo is offered until nothing is left of it', async () => {
-  const wentBack = new WentBack();
-  const [first, second] = [new GoingBack(api(), 'b', KEYS), new GoingBack(api(), 'c', ['k000'])];
+  const wentBack = new Restores();
+  const [first, second] = [new FolderRestore(api(), 'b', KEYS), new FolderRestore(api(), 'c', ['k000'])];
   for (const back of [first, second]) {
-    await back.look();
+    await back.preview();
     wentBack.add(back);
-    assert.ok(!wentBack.open.includes(back), 'nothing is written yet');
+    assert.ok(!wentBack.undoable.includes(back), 'nothing is written yet');
     await back.run();
   }
   assert.deepEqual(
-    wentBack.open.map(({ bucket, written }) => [bucket, written]),
+    wentBack.undoable.map(({ bucket, written }) => [bucket, written]),
     [
       ['c', 1],
       ['b', 60],
     ],
   );
   await first.undo();
-  assert.deepEqual(wentBack.open, [second]);
+  assert.deepEqual(wentBack.undoable, [second]);
 });
 
 test('TS-122 a stopped restore can be undone', async () => {
   const calls = api();
-  const back = new GoingBack(calls, 'b', KEYS);
-  await back.look();
+  const back = new FolderRestore(calls, 'b', KEYS);
+  await back.preview();
   const { restorePart } = calls;
   calls.restorePart = (params) => (back.stop(), restorePart(params));
   await back.run();
@@ -363,15 +363,12 @@ test('TS-121 a failed restore can be undone', async () => {
     [() => Promise.reject(new CallError('STORE_READ_ONLY', full.message)), full.message, 0],
   ] as const) {
     const calls = api();
-    const back = new GoingBack(calls, 'b', KEYS);
-    await back.look();
+    const back = new FolderRestore(calls, 'b', KEYS);
+    await back.preview();
     const { restorePart } = calls;
     calls.restorePart = async (params) => (params.dryRun ? restorePart(params) : answer(await restorePart(params)));
     await back.run();
-    assert.deepEqual(
-      [back.phase, back.trouble, back.written, back.unfinished],
-      ['done', trouble, written, 60 - written],
-    );
+    assert.deepEqual([back.phase, back.error, back.written, back.unfinished], ['done', trouble, written, 60 - written]);
     await back.undo();
     assert.equal(calls.undone.length, written);
   }
@@ -379,8 +376,8 @@ test('TS-121 a failed restore can be undone', async () => {
 
 test('TS-122 a stopped undo can be resumed', async () => {
   const calls = api();
-  const back = new GoingBack(calls, 'b', KEYS);
-  await back.look();
+  const back = new FolderRestore(calls, 'b', KEYS);
+  await back.preview();
   await back.run();
   const { undoRestore } = calls;
   calls.undoRestore = (params) => (back.stop(), undoRestore(params));
@@ -392,13 +389,13 @@ test('TS-122 a stopped undo can be resumed', async () => {
 
 test('TS-122 records changed after the preview are skipped', async () => {
   const calls = api();
-  const back = new GoingBack(calls, 'b', ['k000', 'k002']);
-  await back.look();
+  const back = new FolderRestore(calls, 'b', ['k000', 'k002']);
+  await back.preview();
   const { restorePart } = calls;
   calls.restorePart = async (params) => {
     const part = await restorePart(params);
     return { ...part, changed: part.changed.map((one) => (one.key === 'k002' ? { ...one, was: 'b:7' } : one)) };
   };
   await back.run();
-  assert.deepEqual([back.written, back.passed, calls.asked.at(-1)?.only], [1, ['k002'], ['k000']]);
+  assert.deepEqual([back.written, back.skipped, calls.asked.at(-1)?.only], [1, ['k002'], ['k000']]);
 });

@@ -3,7 +3,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, HistoryResult, KeyRow, Params, Sibling } from '../../../../../main/contract/index.ts';
-import { conflictCountWords } from '../../../../../renderer/context/conflict-count.ts';
+import { formatConflictCount } from '../../../../../renderer/context/conflict-count.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
 import { withMemberCalls } from '../../member-calls.ts';
@@ -164,12 +164,12 @@ test('TS-10 the number of conflicts claims no more than was seen', () => {
     conflicts: Array.from({ length: count }, (_, at) => ({ bucket: 'b', ...row(`k${at}`, false) })),
     ...rest,
   });
-  assert.equal(conflictCountWords(null), '');
-  assert.equal(conflictCountWords(page(0)), '');
-  assert.equal(conflictCountWords(page(3)), '3');
-  assert.equal(conflictCountWords(page(200)), '200');
-  assert.equal(conflictCountWords(page(200, { next: 'x' })), '200+');
-  assert.equal(conflictCountWords(page(3, { partial: [4] })), '3+');
+  assert.equal(formatConflictCount(null), '');
+  assert.equal(formatConflictCount(page(0)), '');
+  assert.equal(formatConflictCount(page(3)), '3');
+  assert.equal(formatConflictCount(page(200)), '200');
+  assert.equal(formatConflictCount(page(200, { next: 'x' })), '200+');
+  assert.equal(formatConflictCount(page(3, { partial: [4] })), '3+');
 });
 
 test('TS-8 the trash of all folders is sorted by time', async () => {

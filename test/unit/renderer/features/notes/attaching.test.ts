@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Compartment, EditorState, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { attaching, putFile, type Attach, type Left } from '../../../../../renderer/features/notes/attaching.ts';
+import { attaching, putFile, type Attach, type ClosedNote } from '../../../../../renderer/features/notes/attaching.ts';
 import { noteState } from './notes.ts';
 
 test('NT-13 a picture is not inserted into an editor made read-only by a conflict', async () => {
   let arrive = (_: string): void => undefined;
-  const late: (Left & { readonly markdown: string })[] = [];
+  const late: (ClosedNote & { readonly markdown: string })[] = [];
   const attach: Attach = {
-    keep: () => new Promise((resolve) => (arrive = resolve)),
+    upload: () => new Promise((resolve) => (arrive = resolve)),
     putLate: (left, markdown) => void late.push({ ...left, markdown }),
   };
   const writable = new Compartment();

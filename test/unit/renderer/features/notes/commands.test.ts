@@ -15,7 +15,7 @@ import {
   dropPicture,
   endBlock,
   indent,
-  lineAcross,
+  typedRule,
   outdent,
 } from '../../../../../renderer/features/notes/page-keys.ts';
 import { after, noteState } from './notes.ts';
@@ -92,7 +92,7 @@ test('NT-12 a blank line separates text from a preceding list or quote', () => {
 test('NT-12 three dashes make a rule, except in code', () => {
   const third: StateCommand = ({ state, dispatch }) => {
     const { head } = state.selection.main;
-    const written = lineAcross(state, head, head, '-');
+    const written = typedRule(state, head, head, '-');
     if (written !== null) dispatch(state.update(written));
     return written !== null;
   };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fromHtml as readHtml } from '../../../../../renderer/features/notes/from-html.ts';
 import { piecesOf } from '../../../../../renderer/features/notes/pieces.ts';
-import { absentWords, fitted } from '../../../../../renderer/features/notes/pasting.ts';
+import { skippedPicturesText, separateBlocks } from '../../../../../renderer/features/notes/pasting.ts';
 
 const fromHtml = (html: string): string | null => readHtml(html)?.markdown ?? null;
 
@@ -136,11 +136,11 @@ test('NT-9 links and emphasis around paragraphs apply to each paragraph', () => 
 
 test('NT-9 pasted lists and tables do not absorb the adjacent text', () => {
   const [table, empty] = ['| a |\n| --- |\n| 1 |', { before: '', behind: '', next: '' }];
-  assert.deepEqual(fitted(table, empty), [table, '']);
-  assert.deepEqual(fitted(table, { ...empty, next: 'Call Ben' }), [table, '\n']);
-  assert.deepEqual(fitted(table, { before: 'Call', behind: ' Ben', next: 'x' }), [`\n\n${table}`, '\n\n']);
-  assert.deepEqual(fitted('words\n\n```\na\n\nb\n```', { ...empty, behind: 'Ben' })[1], '\n\n');
-  assert.deepEqual(fitted('- a\n\n**b** ', { ...empty, behind: 'Ben', next: 'x' }), ['- a\n\n**b** ', '']);
+  assert.deepEqual(separateBlocks(table, empty), [table, '']);
+  assert.deepEqual(separateBlocks(table, { ...empty, next: 'Call Ben' }), [table, '\n']);
+  assert.deepEqual(separateBlocks(table, { before: 'Call', behind: ' Ben', next: 'x' }), [`\n\n${table}`, '\n\n']);
+  assert.deepEqual(separateBlocks('words\n\n```\na\n\nb\n```', { ...empty, behind: 'Ben' })[1], '\n\n');
+  assert.deepEqual(separateBlocks('- a\n\n**b** ', { ...empty, behind: 'Ben', next: 'x' }), ['- a\n\n**b** ', '']);
 });
 
 test('NT-9 HTML without formatting is pasted as plain text', () => {
@@ -186,10 +186,10 @@ test('NT-9 pictures are pasted, linked or counted as missing', () => {
   assert.deepEqual([...(pasted.pictures[0]?.bytes ?? [])], [...bytes]);
   assert.deepEqual([pasted.linked, pasted.missing], [1, 1]);
   assert.equal(
-    absentWords(pasted),
+    skippedPicturesText(pasted),
     'One picture stays on its web page, with a link in the note. One picture did not come along with the text. To keep one here, copy the picture by itself.',
   );
-  assert.equal(absentWords({ linked: 0, missing: 0 }), '');
+  assert.equal(skippedPicturesText({ linked: 0, missing: 0 }), '');
 });
 
 test('NT-9 a word processor’s pictures are taken from its RTF', () => {

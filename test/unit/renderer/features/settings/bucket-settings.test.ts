@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BucketInfo, Params } from '../../../../../main/contract/index.ts';
 import {
-  answersOf,
-  problemsOf,
-  settingsWords,
+  quorumSizeOf,
+  validateSettings,
+  explainSettings,
   type BucketSettings,
-} from '../../../../../renderer/features/settings/bucket-words.ts';
+} from '../../../../../renderer/features/settings/bucket-text.ts';
 
 const { BucketSettingsForm } = await import('../../../../../renderer/features/settings/bucket-settings.svelte.ts');
 
@@ -23,16 +23,19 @@ const DEFAULTS: BucketSettings = {
   merging: 'people',
 };
 const said = (change: Partial<BucketSettings>, machines = 5): string =>
-  settingsWords({ ...DEFAULTS, ...change }, machines).meaning.join('\n');
+  explainSettings({ ...DEFAULTS, ...change }, machines).meaning.join('\n');
 const warned = (change: Partial<BucketSettings>, machines = 5): string =>
-  settingsWords({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
+  explainSettings({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
 
 test("quorum sizes match the engine's", () => {
   assert.deepEqual(
-    [1, 2, 3, 4, 5].map((copies) => answersOf('quorum', copies)),
+    [1, 2, 3, 4, 5].map((copies) => quorumSizeOf('quorum', copies)),
     [1, 2, 2, 3, 3],
   );
-  assert.deepEqual([answersOf('all', 3), answersOf('one', 3), answersOf('any', 3), answersOf(5, 3)], [3, 1, 1, 3]);
+  assert.deepEqual(
+    [quorumSizeOf('all', 3), quorumSizeOf('one', 3), quorumSizeOf('any', 3), quorumSizeOf(5, 3)],
+    [3, 1, 1, 3],
+  );
 });
 
 test('the defaults are explained and cause no warning', () => {
@@ -78,14 +81,14 @@ test('r and w decide whether readers see the last save', () => {
 });
 
 test('impossible numbers cannot be saved', () => {
-  assert.deepEqual(problemsOf(DEFAULTS), {});
-  assert.deepEqual(Object.keys(problemsOf({ ...DEFAULTS, r: 4, w: 5, historyVersions: 101, historyDays: NaN })), [
+  assert.deepEqual(validateSettings(DEFAULTS), {});
+  assert.deepEqual(Object.keys(validateSettings({ ...DEFAULTS, r: 4, w: 5, historyVersions: 101, historyDays: NaN })), [
     'r',
     'w',
     'historyVersions',
     'historyDays',
   ]);
-  assert.deepEqual(problemsOf({ ...DEFAULTS, n: 'all', r: 9, w: 9, historyVersions: 0, historyDays: 3_650 }), {});
+  assert.deepEqual(validateSettings({ ...DEFAULTS, n: 'all', r: 9, w: 9, historyVersions: 0, historyDays: 3_650 }), {});
 });
 
 function setUp() {

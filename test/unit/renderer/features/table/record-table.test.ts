@@ -115,7 +115,7 @@ test('TB-13 filters combine, and edited rows stay visible', async () => {
   );
   const [row] = table.shown;
   assert.ok(row !== undefined);
-  table.take([{ ...row, key: 'c', values: { room: 'Attic', n: 3 } }]);
+  table.showSaved([{ ...row, key: 'c', values: { room: 'Attic', n: 3 } }]);
   assert.deepEqual(names(table), ['c']);
   table.showAll();
   assert.deepEqual([names(table), table.isFiltered], [['a', 'b', 'c'], false]);

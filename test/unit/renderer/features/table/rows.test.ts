@@ -3,26 +3,26 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
 import {
-  endWords,
-  filterWords,
+  formatBound,
+  filterLabel,
   passes,
-  typedEnd,
+  parseBound,
   valueChoices,
   type ColumnFilter,
 } from '../../../../../renderer/features/table/column-filter.ts';
 import {
   fittingWidth,
-  grownColumns,
-  inPlaces,
-  kindIn,
-  placesAfter,
+  withNewColumns,
+  inUserOrder,
+  columnKind,
+  orderAfterMove,
   sumOf,
   widenedColumns,
 } from '../../../../../renderer/features/table/columns.ts';
-import { keepLook, readLook } from '../../../../../renderer/features/table/folder-memory.ts';
+import { saveViewSettings, readViewSettings } from '../../../../../renderer/features/table/view-settings.ts';
 import {
   BY_NAME,
-  comparing,
+  rowComparator,
   inserted,
   matcherOf,
   repeatsNames,
@@ -41,20 +41,20 @@ test('TB-3 rows are sorted by value, empty ones last', () => {
     row('shelf 1', { n: null }),
     row('Äpfel', { n: 'many', at: '' }),
   ];
-  assert.deepEqual(names(rows.toSorted(comparing(BY_NAME))), ['Äpfel', 'shelf 1', 'Shelf 2', 'Shelf 10']);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: false }))), [
+  assert.deepEqual(names(rows.toSorted(rowComparator(BY_NAME))), ['Äpfel', 'shelf 1', 'Shelf 2', 'Shelf 10']);
+  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'n', isDown: false }))), [
     'Shelf 10',
     'Shelf 2',
     'Äpfel',
     'shelf 1',
   ]);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: true }))), [
+  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'n', isDown: true }))), [
     'Äpfel',
     'Shelf 2',
     'Shelf 10',
     'shelf 1',
   ]);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'at', isDown: true }))), [
+  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'at', isDown: true }))), [
     'Shelf 10',
     'Shelf 2',
     'Äpfel',
@@ -72,8 +72,11 @@ test('TB-3 amounts that are texts are sorted by value', () => {
     ['7,00 €', '99,90 €', '1\u202f516,17 €'],
   ]) {
     const rows = prices.map((price) => row(price, { price })).toReversed();
-    const [, column] = grownColumns([], rows);
-    assert.deepEqual(names(rows.toSorted(comparing({ column: 'price', isDown: false }, column?.decimalMark))), prices);
+    const [, column] = withNewColumns([], rows);
+    assert.deepEqual(
+      names(rows.toSorted(rowComparator({ column: 'price', isDown: false }, column?.decimalMark))),
+      prices,
+    );
     assert.equal(column?.isNumeric, true);
   }
   for (const texts of [
@@ -91,8 +94,13 @@ test('TB-3 amounts that are texts are sorted by value', () => {
 
 test('TB-3 a new row is inserted in sort order', () => {
   const rows = ['Item 1', 'Item 2', 'Item 10'].map((key) => row(key));
-  assert.deepEqual(names(inserted(rows, row('Item 3'), comparing(BY_NAME))), ['Item 1', 'Item 2', 'Item 3', 'Item 10']);
-  assert.deepEqual(names(inserted([], row('Item 3'), comparing(BY_NAME))), ['Item 3']);
+  assert.deepEqual(names(inserted(rows, row('Item 3'), rowComparator(BY_NAME))), [
+    'Item 1',
+    'Item 2',
+    'Item 3',
+    'Item 10',
+  ]);
+  assert.deepEqual(names(inserted([], row('Item 3'), rowComparator(BY_NAME))), ['Item 3']);
 });
 
 test('TB-4 every word has to be in the row', () => {
@@ -138,8 +146,8 @@ test('TB-13 a column filter passes only the matching values', () => {
     { words: 'C3', count: 1 },
     { words: '', count: 1 },
   ]);
-  assert.equal(filterWords({ kind: 'values', values: new Set(['B12', '']) }), 'B12, empty');
-  assert.match(filterWords({ kind: 'days', from: '', to: '2026-12-21' }), /^until .*21/);
+  assert.equal(filterLabel({ kind: 'values', values: new Set(['B12', '']) }), 'B12, empty');
+  assert.match(filterLabel({ kind: 'days', from: '', to: '2026-12-21' }), /^until .*21/);
   const due = ['2026-12-21T14:30', '2026-12-22', 'soon', '01.12.2026'].map(
     (day) => rowOf({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
   );
@@ -153,7 +161,7 @@ test('TB-13 a column filter passes only the matching values', () => {
 
 test("TB-13 a range bound is parsed with the column's decimal mark", () => {
   const read = (typed: string, decimalMark?: ',' | '.') =>
-    typedEnd(typed, decimalMark === undefined ? {} : { decimalMark });
+    parseBound(typed, decimalMark === undefined ? {} : { decimalMark });
   assert.deepEqual(
     ['1.500', '1.500,00', '1,5', '1.5', '99,50 €'].map((typed) => read(typed, ',')),
     [1_500, 1_500, 1.5, 1.5, 99.5],
@@ -164,17 +172,17 @@ test("TB-13 a range bound is parsed with the column's decimal mark", () => {
   );
   for (const decimalMark of ['.', ','] as const)
     for (const end of [1.234, -0.5, 1_500])
-      assert.equal(typedEnd(endWords(end, { decimalMark }), { decimalMark }), end);
+      assert.equal(parseBound(formatBound(end, { decimalMark }), { decimalMark }), end);
 });
 
 test('TB-3 the sum includes amounts in every notation', () => {
   const rows = ['1,50 €', '2,50 €', '99.50 €', '1.500 €'].map((price) => row(price, { price }));
-  const columns = grownColumns([], rows.slice(0, 2));
+  const columns = withNewColumns([], rows.slice(0, 2));
   assert.equal(sumOf(rows, columns), 1_603.5);
 });
 
 test('TB-1 columns are the fields of all records', () => {
-  const first = grownColumns([], [row('a', { kind: 'Lamp', count: 3 })], { count: 300 });
+  const first = withNewColumns([], [row('a', { kind: 'Lamp', count: 3 })], { count: 300 });
   assert.deepEqual(
     first.map(({ name, isNumeric }) => [name, isNumeric]),
     [
@@ -184,14 +192,14 @@ test('TB-1 columns are the fields of all records', () => {
     ],
   );
   assert.equal(first.at(-1)?.widthPx, 300, 'as somebody made it');
-  assert.equal(grownColumns(first, [row('b', { count: 4 })]), first);
+  assert.equal(withNewColumns(first, [row('b', { count: 4 })]), first);
   assert.deepEqual(
-    grownColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name),
+    withNewColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name),
     ['', 'kind', 'count', 'place'],
   );
   assert.equal(rowOf({ key: 'list', text: '[1]', context: 'c', siblings: 1 }), undefined);
   assert.equal(rowOf({ key: 'away', context: '', siblings: 1 })?.text, undefined);
-  assert.equal(kindIn([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
+  assert.equal(columnKind([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
 });
 
 test('TB-1 a field that only repeats the names gets no column', () => {
@@ -215,16 +223,16 @@ test('TB-1 the view of a folder is remembered', () => {
     getItem: (name: string) => kept.get(name) ?? null,
     setItem: (name: string, value: string) => void kept.set(name, value),
   };
-  keepLook(storage, 't', 'inventory', { view: 'table' });
-  keepLook(storage, 't', 'inventory', { widths: { n: 90 } });
-  assert.deepEqual(readLook(storage, 't', 'inventory'), { view: 'table', widths: { n: 90 } });
-  assert.deepEqual(readLook(storage, 't', 'notes'), { widths: {} });
+  saveViewSettings(storage, 't', 'inventory', { view: 'table' });
+  saveViewSettings(storage, 't', 'inventory', { widths: { n: 90 } });
+  assert.deepEqual(readViewSettings(storage, 't', 'inventory'), { view: 'table', widths: { n: 90 } });
+  assert.deepEqual(readViewSettings(storage, 't', 'notes'), { widths: {} });
   const change = { places: ['', 'n'], order: { column: 'n', isDown: true } };
-  keepLook(storage, 't', 'inventory', change);
-  assert.deepEqual(readLook(storage, 't', 'inventory'), { view: 'table', widths: { n: 90 }, ...change });
+  saveViewSettings(storage, 't', 'inventory', change);
+  assert.deepEqual(readViewSettings(storage, 't', 'inventory'), { view: 'table', widths: { n: 90 }, ...change });
   for (const spoilt of ['{', '3', '{"view":"map","widths":{"n":"wide"},"places":[1],"order":{"column":1}}']) {
     for (const name of kept.keys()) kept.set(name, spoilt);
-    const { widths, ...others } = readLook(storage, 't', 'inventory');
+    const { widths, ...others } = readViewSettings(storage, 't', 'inventory');
     assert.deepEqual([widths ?? {}, others], [{}, {}]);
   }
 });
@@ -234,7 +242,7 @@ test('TB-14 a column is as wide as its widest cell', () => {
     row('Bunsen burner with hose and stand', { place: 'B12', note: 'x'.repeat(400) }),
     row('Lamp', { place: '' }),
   ];
-  const columns = grownColumns([], rows);
+  const columns = withNewColumns([], rows);
   const [names = 0, place = 0, note = 0] = columns.map(({ widthPx }) => widthPx);
   assert.ok(names > 280 && place < 150 && note === 360, `${names} ${place} ${note}`);
   const later = [row('Saw', { place: 'Behind the stairs to the cellar' })];
@@ -244,15 +252,15 @@ test('TB-14 a column is as wide as its widest cell', () => {
 });
 
 test('TB-14 a moved column keeps its position, and new columns go last', () => {
-  const columns = grownColumns([], [row('a', { x: 1, y: 2, z: 3 })]);
+  const columns = withNewColumns([], [row('a', { x: 1, y: 2, z: 3 })]);
   const shown = (places: readonly string[]): string =>
-    inPlaces(columns, places)
+    inUserOrder(columns, places)
       .map(({ name }) => name)
       .join(' ');
   assert.equal(shown([]), ' x y z');
-  assert.equal(shown(placesAfter(columns, 'z', 1)), ' z x y');
-  assert.equal(shown(placesAfter(columns, 'x', 2)), ' y x z');
-  assert.equal(shown(placesAfter(columns, 'x', 0)), ' x y z', 'the names of the records stay first');
-  assert.equal(shown(placesAfter(columns, 'x', 9)), ' y z x');
+  assert.equal(shown(orderAfterMove(columns, 'z', 1)), ' z x y');
+  assert.equal(shown(orderAfterMove(columns, 'x', 2)), ' y x z');
+  assert.equal(shown(orderAfterMove(columns, 'x', 0)), ' x y z', 'the names of the records stay first');
+  assert.equal(shown(orderAfterMove(columns, 'x', 9)), ' y z x');
   assert.equal(shown(['', 'y']), ' y x z');
 });

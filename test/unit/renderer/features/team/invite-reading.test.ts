@@ -71,13 +71,13 @@ test('WN-23 an invitation shows only the member that used it', async () => {
     invites: () => Promise.resolve(all),
   } as unknown as Client;
   const invitation = new Invitation(client);
-  await invitation.look();
+  await invitation.refresh();
   await invitation.create();
   all = [infoOf('i0', 'eve'), infoOf('i1')];
-  await invitation.look();
+  await invitation.refresh();
   assert.deepEqual([invitation.used], [null]);
   all = [infoOf('i1', 'ben')];
-  await invitation.look();
+  await invitation.refresh();
   assert.equal(invitation.used?.by, 'ben');
   await invitation.create();
   assert.deepEqual([invitation.made?.inviteId, invitation.used], ['i2', null]);

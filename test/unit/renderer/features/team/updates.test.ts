@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { seenWords } from '../../../../../renderer/ui/time.ts';
+import { formatLastSeen } from '../../../../../renderer/ui/time.ts';
 import { newerRelease } from '../../../../../renderer/features/team/updates.ts';
 
 const at = (release: string | null, status: 'up' | 'left' = 'up') => ({ release, status });
@@ -16,7 +16,7 @@ test('WN-165 newer releases are counted, except on devices that left', () => {
 
 test('WN-166 "last seen" names a time, yesterday, a day or date', () => {
   const now = new Date(2026, 10, 20, 15).getTime();
-  const seen = (day: number): string => seenWords(new Date(2026, 10, day, 14, 2).getTime(), now);
+  const seen = (day: number): string => formatLastSeen(new Date(2026, 10, day, 14, 2).getTime(), now);
   assert.match(seen(20), /^at .*2.*02/);
   assert.equal(seen(19), 'yesterday');
   assert.match(seen(16), /^on \p{L}+$/u);

@@ -13,9 +13,9 @@ import {
 import { offsetOf, placeAt } from '../../../../../renderer/features/forms/places.ts';
 import { addField, removeField, setField, type RecordField } from '../../../../../main/shared/fields/record.ts';
 import { shapeOf } from '../../../../../renderer/features/forms/shape.ts';
-import { besideOf, formMarks, type FormMarks } from '../../../../../renderer/features/text/form-marks.ts';
-import { woven } from '../../../../../renderer/features/text/one-line.ts';
-import { joinedText } from '../../../../../renderer/features/text/joining.ts';
+import { remoteValuesOf, formMarks, type FormMarks } from '../../../../../renderer/features/text/form-marks.ts';
+import { interleave } from '../../../../../renderer/features/text/interleave.ts';
+import { mergeText } from '../../../../../renderer/features/text/merge-text.ts';
 
 const SEED = { seed: 20_261_221 };
 const LIST =
@@ -42,7 +42,7 @@ function shownItems(mine: string, { items, added }: FormMarks): readonly string[
     ...itemsOf(mine).flatMap((item) => {
       const mark = items.get(item.key);
       return [
-        ...(mark?.isGone ? [] : [`${item.key} ${mark?.text ?? item.text} ${mark?.done ?? item.done}`]),
+        ...(mark?.isRemoved ? [] : [`${item.key} ${mark?.text ?? item.text} ${mark?.done ?? item.done}`]),
         ...behind(item.key),
       ];
     }),
@@ -54,7 +54,7 @@ function shownFields(mine: string, { fields }: FormMarks): readonly string[] {
   const added = [...fields].flatMap(([name, { field }]) =>
     field === undefined || own.some((one) => one.name === name) ? [] : [field],
   );
-  return [...own.filter(({ name }) => !fields.get(name)?.isGone), ...added]
+  return [...own.filter(({ name }) => !fields.get(name)?.isRemoved), ...added]
     .map(({ name, written }) => `${name} ${fields.get(name)?.field?.written ?? written}`)
     .sort();
 }
@@ -104,7 +104,7 @@ test('LV-44 both see a checklist as their merged saves will make it', () => {
       fc.array(listEdit('y'), { maxLength: 4 }),
       (mine, theirs) => {
         const [ours, others] = [all(mine, LIST), all(theirs, LIST)];
-        const joined = joinedText({ common: LIST, mine: ours, theirs: others, contentType: 'application/json' });
+        const joined = mergeText({ common: LIST, mine: ours, theirs: others, contentType: 'application/json' });
         // Skip conflicts, which need a person, and lists without items, which are no checklists.
         if (joined === undefined || itemsOf(ours).length === 0 || itemsOf(others).length === 0) return;
         const saved = itemsOf(joined)
@@ -128,7 +128,7 @@ test('LV-44 both see a record as their merged saves will make it', () => {
       fc.array(recordEdit('y'), { maxLength: 3 }),
       (mine, theirs) => {
         const [ours, others] = [all(mine, RECORD), all(theirs, RECORD)];
-        const joined = joinedText({ common: RECORD, mine: ours, theirs: others, contentType: 'application/json' });
+        const joined = mergeText({ common: RECORD, mine: ours, theirs: others, contentType: 'application/json' });
         if (joined === undefined) return;
         const saved = fieldsOf(joined)
           .map((field) => `${field.name} ${field.written}`)
@@ -150,9 +150,9 @@ test('LV-45 a conflicting remote value is shown beside the local one', () => {
   assert.deepEqual(mark?.beside, [{ member: 'ben', text: 'Oat milk' }]);
   const untouched = marksFor(LIST, LIST, theirs).items.get('"a"');
   assert.equal(untouched?.text, 'Oat milk');
-  assert.deepEqual(besideOf(untouched, untouched?.text, false), []);
+  assert.deepEqual(remoteValuesOf(untouched, untouched?.text, false), []);
   assert.deepEqual(
-    besideOf(untouched, untouched?.text, true),
+    remoteValuesOf(untouched, untouched?.text, true),
     [{ member: 'ben', text: 'Oat milk' }],
     'a field in which one writes',
   );
@@ -162,14 +162,14 @@ test('LV-45 two windows of one member are shown as one line', () => {
   const [mine, ...theirs] = ['Milk, 2 l', 'Oat milk', 'Oat milk, 1 l'].map((text) => setItemText(LIST, '"a"', text));
   const others = theirs.map((text) => ({ member: 'ben', text, cursor: null }));
   const mark = formMarks(LIST, mine ?? LIST, others).items.get('"a"');
-  assert.deepEqual(besideOf(mark, mark?.text, true), [{ member: 'ben', text: 'Oat milk, 1 l' }]);
+  assert.deepEqual(remoteValuesOf(mark, mark?.text, true), [{ member: 'ben', text: 'Oat milk, 1 l' }]);
   const untouched = formMarks(LIST, LIST, others).items.get('"a"');
-  assert.deepEqual(besideOf(untouched, untouched?.text, true), [{ member: 'ben', text: 'Oat milk, 1 l' }]);
+  assert.deepEqual(remoteValuesOf(untouched, untouched?.text, true), [{ member: 'ben', text: 'Oat milk, 1 l' }]);
 });
 
 const wovenField = (before: string, mine: string, theirs: string): string | undefined => {
   const [common, ...sides] = [before, mine, theirs].map((note) => JSON.stringify({ note }));
-  const text = woven(
+  const text = interleave(
     { common: common ?? '', mine: sides[0] ?? '', theirs: sides[1] ?? '', contentType: 'application/json' },
     true,
     true,
@@ -235,7 +235,7 @@ test('LV-43 an interleaved field contains no invented word', () => {
 
 test('LV-43 a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
-    woven({ common, mine: `${common}1`, theirs: `${common}3`, contentType }, false, false);
+    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType }, false, false);
   assert.equal(join('text/plain', '4711'), undefined);
   assert.equal(join('text/csv', 'name,shelf\nlamp,2'), undefined);
   assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');

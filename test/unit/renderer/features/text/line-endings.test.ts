@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EditorState } from '@codemirror/state';
-import { shownSplices } from '../../../../../renderer/features/text/line-ends.ts';
+import { shownSplices } from '../../../../../renderer/features/text/line-endings.ts';
 
 test('LV-2 the cursor stays in a last line that a merge terminates', () => {
   const before = 'Agenda\nAnn';

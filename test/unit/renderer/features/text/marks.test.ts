@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
-import { theirsWithin, type DrawnMark } from '../../../../../renderer/features/notes/their-marks.ts';
+import { remoteTextWithin, type DrawnMark } from '../../../../../renderer/features/notes/remote-marks.ts';
 import { marksOf, type Mark } from '../../../../../renderer/features/text/marks.ts';
 import {
   NOTHING_TYPED,
@@ -135,7 +135,7 @@ test('LV-44 a table cell in a note shows remote typing', () => {
     cursor,
     name: 'Ben',
   });
-  const cell = (marks: readonly DrawnMark[]): string | undefined => theirsWithin(marks, table, 1, 6)?.text;
+  const cell = (marks: readonly DrawnMark[]): string | undefined => remoteTextWithin(marks, table, 1, 6)?.text;
   assert.equal(cell([mark(2, 5, ''), mark(5, 5, 'truck')]), ' truck ');
   assert.equal(cell([mark(5, 5, '', 0)]), ' van ', 'a cursor alone');
   assert.equal(cell([mark(7, 7, 'x')]), undefined, 'the next cell');

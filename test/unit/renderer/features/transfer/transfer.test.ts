@@ -5,7 +5,12 @@ import { test } from 'node:test';
 import type { ErrorCode, ExportPart, ImportPart, ImportReport } from '../../../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../../../../renderer/ui/save-file.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
-import { codeTrouble, exportName, figuresOf, hopeless } from '../../../../../renderer/client/transfer-messages.ts';
+import {
+  transferErrorOf,
+  exportName,
+  figuresOf,
+  fatalImportError,
+} from '../../../../../renderer/client/transfer-text.ts';
 
 const { FileImport } = await import('../../../../../renderer/features/transfer/file-import.svelte.ts');
 const { FileExport } = await import('../../../../../renderer/features/transfer/file-export.svelte.ts');
@@ -33,13 +38,13 @@ const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport =
 });
 
 test('WN-32 the import of an unusable file stops early', () => {
-  assert.equal(hopeless(failing(19), false), null, 'too early to say');
-  assert.match(hopeless(failing(20), false)?.title ?? '', /no export/);
-  assert.match(hopeless(failing(1), true)?.text ?? '', /only line/);
-  assert.match(hopeless(failing(40, 'QUORUM_UNREACHABLE'), false)?.title ?? '', /Too few devices/);
-  assert.match(hopeless(failing(3, 'QUORUM_UNREACHABLE'), true)?.title ?? '', /Too few devices/);
-  assert.match(hopeless({ ...NOTHING }, true)?.title ?? '', /empty/);
-  assert.equal(hopeless({ ...NOTHING }, false), null);
+  assert.equal(fatalImportError(failing(19), false), null, 'too early to say');
+  assert.match(fatalImportError(failing(20), false)?.title ?? '', /no export/);
+  assert.match(fatalImportError(failing(1), true)?.text ?? '', /only line/);
+  assert.match(fatalImportError(failing(40, 'QUORUM_UNREACHABLE'), false)?.title ?? '', /Too few devices/);
+  assert.match(fatalImportError(failing(3, 'QUORUM_UNREACHABLE'), true)?.title ?? '', /Too few devices/);
+  assert.match(fatalImportError({ ...NOTHING }, true)?.title ?? '', /empty/);
+  assert.equal(fatalImportError({ ...NOTHING }, false), null);
   for (const good of [
     { written: 1 },
     { present: 1 },
@@ -47,7 +52,7 @@ test('WN-32 the import of an unusable file stops early', () => {
     { settings: { written: 1, kept: 0 } },
     { settings: { written: 0, kept: 1 } },
   ]) {
-    assert.equal(hopeless({ ...failing(50), ...good }, true), null, JSON.stringify(good));
+    assert.equal(fatalImportError({ ...failing(50), ...good }, true), null, JSON.stringify(good));
   }
 });
 
@@ -61,7 +66,7 @@ test('WN-32 every recoverable failure explains how to recover', () => {
     'NO_TEAM',
     'STORE_READ_ONLY',
   ] as const) {
-    const trouble = codeTrouble(code) ?? assert.fail(code);
+    const trouble = transferErrorOf(code) ?? assert.fail(code);
     assert.ok(trouble.text.endsWith('.') && trouble.text.length > 40, code);
   }
 });

@@ -9,7 +9,7 @@ import {
   undoStep,
   type Undo,
 } from '../../../../../../renderer/features/conflicts/model/saving.ts';
-import { commonOf } from '../../../../../../renderer/client/sibling.ts';
+import { commonAncestorOf } from '../../../../../../renderer/client/sibling.ts';
 import { FakeApi } from '../fake-api.ts';
 import { sibling } from '../support.ts';
 
@@ -45,7 +45,7 @@ test('MG-7 undo restores the common version too', async () => {
     const shown = api.read;
     const saved = await savePlan(api, NAME, 'c0', PUT);
     await undoAll(api, undoOf(NAME, shown, saved));
-    assert.deepEqual([api.values(), commonOf(api.read)?.value], [['A', 'B'], base?.value]);
+    assert.deepEqual([api.values(), commonAncestorOf(api.read)?.value], [['A', 'B'], base?.value]);
   }
 });
 

@@ -1,16 +1,20 @@
 /** The details that help the user distinguish versions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/bytes.ts';
+import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/hex-dump.ts';
 import { clockEvidence } from '../../../../../../renderer/features/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/features/conflicts/model/column-names.ts';
-import { allOf } from '../../../../../../renderer/features/conflicts/model/resolution.ts';
+import { choicesForColumn } from '../../../../../../renderer/features/conflicts/model/resolution.ts';
 import { mergeModel } from '../../../../../../renderer/features/conflicts/model/merge-model.ts';
 import { variantsOf } from '../../../../../../renderer/features/conflicts/model/variants.ts';
-import { lookAt } from '../../../../../../renderer/features/conflicts/model/look.ts';
-import { isOff, ownClockWords } from '../../../../../../renderer/features/conflicts/words.ts';
-import type { Merge } from '../../../../../../renderer/features/conflicts/conflicts.svelte.ts';
-import { mergeKeys, Numbers, type MergeMoves } from '../../../../../../renderer/features/conflicts/merge-keys.ts';
+import { summarizeConflict } from '../../../../../../renderer/features/conflicts/model/conflict-summary.ts';
+import { isClockOff, clockOffsetText } from '../../../../../../renderer/features/conflicts/labels.ts';
+import type { Merge } from '../../../../../../renderer/features/conflicts/merge.svelte.ts';
+import {
+  mergeKeys,
+  DigitReader,
+  type MergeNavigation,
+} from '../../../../../../renderer/features/conflicts/merge-keys.ts';
 import { jsonReading } from '../support.ts';
 
 const author = (at: string) => ({ dot: 'a:1', memberId: 'a', device: 'Desk', person: 'Ada', at });
@@ -29,15 +33,15 @@ test('only impossible timestamps mark a clock as wrong', () => {
 });
 
 test('MG-12 clock offsets are always described, and flagged if large', () => {
-  const words = (clockOffsetMs: number | null, self = false): string => ownClockWords({ clockOffsetMs, self });
+  const words = (clockOffsetMs: number | null, self = false): string => clockOffsetText({ clockOffsetMs, self });
   assert.deepEqual(
     [words(null, true), words(null), words(900), words(-4_000)],
     ['own clock', 'clock not known', 'clock agrees', 'clock agrees'],
   );
   assert.deepEqual([words(180_000), words(-7_200_000)], ['clock 3 min ahead now', 'clock 2 h behind now']);
-  assert.equal(ownClockWords(undefined), 'clock not known');
+  assert.equal(clockOffsetText(undefined), 'clock not known');
   assert.deepEqual(
-    [isOff({ clockOffsetMs: 4_000 }), isOff({ clockOffsetMs: -6_000 }), isOff(undefined)],
+    [isClockOff({ clockOffsetMs: 4_000 }), isClockOff({ clockOffsetMs: -6_000 }), isClockOff(undefined)],
     [false, true, false],
   );
 });
@@ -52,7 +56,7 @@ test('MG-13 the conflict list counts automatic merges separately', () => {
     writtenBy: 'a',
     writtenAt: NOON,
   };
-  const look = lookAt(
+  const look = summarizeConflict(
     row,
     jsonReading({ n: 4, room: 'a', owner: 'x' }, [
       { n: 5, room: 'b', owner: 'x' },
@@ -60,7 +64,7 @@ test('MG-13 the conflict list counts automatic merges separately', () => {
     ]),
   );
   assert.deepEqual([look.questions, look.settled, look.plan], [1, 2, null]);
-  assert.deepEqual(look.asked, ['n: 5 or 6']);
+  assert.deepEqual(look.questionTexts, ['n: 5 or 6']);
 });
 
 test('a negative sum is not offered if no version is negative', () => {
@@ -111,7 +115,7 @@ test('the hex dump shows where the bytes differ', () => {
 });
 
 test('two digits choose one of many versions', () => {
-  const numbers = new Numbers();
+  const numbers = new DigitReader();
   assert.deepEqual([numbers.read(1, 0, 25), numbers.read(2, 500, 25), numbers.read(3, 600, 25)], [1, 12, 3]);
   assert.deepEqual([numbers.read(1, 5_000, 25), numbers.read(2, 6_000, 25)], [1, 2]);
   assert.deepEqual([numbers.read(2, 9_000, 25), numbers.read(7, 9_100, 25)], [2, 7]);
@@ -120,7 +124,7 @@ test('two digits choose one of many versions', () => {
 
 test('after a save, n goes on to the next record', () => {
   const asked: string[] = [];
-  const moves: MergeMoves = {
+  const moves: MergeNavigation = {
     leave: () => undefined,
     next: (step) => asked.push(`record ${step}`),
     focus: (id) => asked.push(id),
@@ -157,10 +161,10 @@ test('MG-14 versions are named after their authors, this device’s as "Yours"',
 test('MG-14 versions and deletions can be taken as a whole', () => {
   const model = mergeModel(jsonReading({ a: 1, b: 1 }, [{ a: 2, b: 2 }, undefined]));
   assert.deepEqual(
-    new Set(Object.values(allOf(model, 0)).map((choice) => JSON.stringify(choice))),
+    new Set(Object.values(choicesForColumn(model, 0)).map((choice) => JSON.stringify(choice))),
     new Set(['{"take":"sibling","dot":"ada:1"}']),
   );
-  assert.equal(Object.keys(allOf(model, 0)).length, model.decisions.length);
-  assert.deepEqual(Object.values(allOf(model, 1)), [{ take: 'sibling', dot: 'bo:1' }]);
-  assert.deepEqual(new Set(Object.values(allOf(model, -1)).map(({ take }) => take)), new Set(['base']));
+  assert.equal(Object.keys(choicesForColumn(model, 0)).length, model.decisions.length);
+  assert.deepEqual(Object.values(choicesForColumn(model, 1)), [{ take: 'sibling', dot: 'bo:1' }]);
+  assert.deepEqual(new Set(Object.values(choicesForColumn(model, -1)).map(({ take }) => take)), new Set(['base']));
 });

@@ -3,16 +3,16 @@ import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
-import { readCell } from '../../../../../../renderer/features/table/cell-edit.ts';
+import { parseCell } from '../../../../../../renderer/features/table/cell-edit.ts';
 import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
-import { saveField } from '../../../../../../renderer/features/table/save-field.ts';
+import { saveField } from '../../../../../../renderer/features/table/saving/save-field.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
-const { CellMark } = await import('../../../../../../renderer/features/table/saving/cell-mark.svelte.ts');
+const { CellSelection } = await import('../../../../../../renderer/features/table/saving/cell-selection.svelte.ts');
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
 const JSON_TYPE = { contentType: 'application/json' };
@@ -44,7 +44,7 @@ test('TB-6 typed text keeps the kind of its cell', () => {
     ['007', 'new', 'empty', '"007"'],
   ];
   for (const [typed, name, ofColumn, expected] of cases) {
-    const read = readCell(typed, fields.get(name), ofColumn);
+    const read = parseCell(typed, fields.get(name), ofColumn);
     if (typeof expected === 'string') assert.deepEqual(read, { written: expected }, `${typed} in ${name}`);
     else assert.match('fault' in read ? read.fault : '', expected);
   }
@@ -100,7 +100,7 @@ async function openTable(text = '{"place":"B12","count":1}') {
     'b',
   );
   await soon(async () => assert.equal(table.loading, false));
-  const mark = new CellMark(table);
+  const mark = new CellSelection(table);
   mark.set(0, 1);
   const editing = new CellEditing(table, mark, ports);
   const placeTo = (place: string, ...others: TableRow[]) => {
@@ -125,7 +125,7 @@ test('TB-6 a new column moves neither the active cell nor its input', async () =
       'a column that repeats the names is hidden',
     );
     if (isEditing) editing.begin('Attic');
-    table.take([rowOf({ key: 'l', text: '{"name":"Another"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+    table.showSaved([rowOf({ key: 'l', text: '{"name":"Another"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
     assert.deepEqual([table.columns[mark.column]?.name, table.columns.length], ['place', 4]);
     if (!isEditing) editing.begin('Attic');
     editing.commit();
@@ -136,7 +136,7 @@ test('TB-6 a new column moves neither the active cell nor its input', async () =
 
 test('TB-6 a visible column stays when its names repeat', async () => {
   const { table, mark } = await openTable('{"place":"B12","count":1}');
-  table.take([rowOf({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+  table.showSaved([rowOf({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   assert.equal(table.columns[mark.column]?.name, 'place');
   table.close();
 });
@@ -197,10 +197,10 @@ test('TB-8 many cells are one step, even if some are skipped', async () => {
   const changedSince = rowOf({ key: 'l', text: '{"place":"Attic"}', context: 'x', siblings: 1 }) ?? assert.fail();
   const bulk = placeTo('Roof', changedSince);
   await editing.run(bulk);
-  assert.deepEqual([bulk.saved, bulk.left, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);
+  assert.deepEqual([bulk.saved, bulk.skipped, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);
   assert.deepEqual(await editing.undo(), { tone: 'success', text: '1 cell taken back.' });
   assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']);
-  assert.equal(await editing.takeBack(bulk), null, 'the notice has an undo, too, and it is done');
+  assert.equal(await editing.undoStep(bulk), null, 'the notice has an undo, too, and it is done');
   table.close();
 });
 
@@ -229,11 +229,11 @@ test('TB-6 an unsaved change is reported and can be repeated', async () => {
   editing.commit();
   await soon(async () =>
     assert.deepEqual(
-      editing.unsaved.map(({ trouble }) => trouble),
+      editing.unsaved.map(({ error }) => error),
       ['The disk is full.'],
     ),
   );
-  editing.tryAgain();
+  editing.retry();
   await soon(async () =>
     assert.deepEqual([editing.unsaved.length, api.values()], [0, ['{"place":"Attic","count":1}']]),
   );

@@ -8,7 +8,7 @@ import type { RecordTable } from '../../../../../../renderer/features/table/reco
 import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 import { openTable } from './open-table.ts';
 
-const { addRecords, BegunRecords, cellsBeyond } =
+const { addRecords, CreatedRecords, cellsBeyond } =
   await import('../../../../../../renderer/features/table/saving/new-record.ts');
 const { NewRowState } = await import('../../../../../../renderer/features/table/saving/new-row.svelte.ts');
 
@@ -26,13 +26,13 @@ test('TB-17 a new record gets the fields of its neighbours', async () => {
       Promise.resolve({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false })
     ),
   };
-  const { rows, faults } = await addRecords(ports, table, [
+  const { rows, errors } = await addRecords(ports, table, [
     [' Lamp 3 '],
     ['Lamp 4', 'Attic', '7', 'beyond'],
     ['Lamp 2'],
     [''],
   ]);
-  assert.deepEqual([rows.length, faults], [2, ['There is a “Lamp 2” already.']]);
+  assert.deepEqual([rows.length, errors], [2, ['There is a “Lamp 2” already.']]);
   assert.deepEqual(
     [...written].map(([key, value]) => [key, JSON.parse(value)]),
     [
@@ -54,12 +54,12 @@ test('TB-17 pasted rows with the same name create no siblings', async () => {
       Promise.resolve({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false })
     ),
   };
-  const { rows, faults } = await addRecords(ports, table, [
+  const { rows, errors } = await addRecords(ports, table, [
     ['Lamp 2', 'B14'],
     [' Lamp 2', 'B15'],
   ]);
   assert.deepEqual(
-    [rows.length, faults, written.map((text) => JSON.parse(text) as unknown)],
+    [rows.length, errors, written.map((text) => JSON.parse(text) as unknown)],
     [1, ['There is a “Lamp 2” already.'], [{ place: 'B14' }]],
   );
   table.close();
@@ -78,9 +78,9 @@ test('TB-17 rows wider than the table need confirmation', async () => {
   ]);
   await row.paste([['Axe', 'Attic', '1', 'new'], ['Hoe']]);
   await row.paste([['Nail', 'Cellar', '90', ''], ['Bolt']]);
-  assert.deepEqual([added, row.asked?.beyond], [['Nail', 'Bolt'], 4]);
+  assert.deepEqual([added, row.toConfirm?.beyond], [['Nail', 'Bolt'], 4]);
   await row.accept();
-  assert.deepEqual([added.slice(2), row.asked], [['Drill', 'Saw', 'Axe', 'Hoe'], null]);
+  assert.deepEqual([added.slice(2), row.toConfirm], [['Drill', 'Saw', 'Axe', 'Hoe'], null]);
   table.close();
 });
 
@@ -101,11 +101,11 @@ test('TB-17 rows that are pasted while others are added wait for them', async ()
   });
   const pasted = [row.paste([['a'], ['b']]), row.paste([['c'], ['d']])];
   row.name = 'e';
-  const named = [row.begin(), row.begin()];
+  const named = [row.create(), row.create()];
   row.name = 'ef';
   slow.resolve(null);
   await Promise.all([...pasted, ...named]);
-  assert.deepEqual([added, row.fault, row.name], [['a', 'b', 'c', 'd', 'e'], 'There is a “c” already.', 'f']);
+  assert.deepEqual([added, row.error, row.name], [['a', 'b', 'c', 'd', 'e'], 'There is a “c” already.', 'f']);
 });
 
 const AS_BEGUN = '{"count":null}';
@@ -132,7 +132,7 @@ async function begun(...later: readonly string[]) {
     take: (rows: readonly TableRow[]) => taken.push(...rows.map(({ key }) => key)),
   };
   const ports = { client: api as unknown as Client, read: api.get, put: api.put };
-  return { api, taken, step: new BegunRecords(ports, table as unknown as RecordTable, [row]) };
+  return { api, taken, step: new CreatedRecords(ports, table as unknown as RecordTable, [row]) };
 }
 
 test('TB-17 undo deletes a new record unless it has changed', async () => {

@@ -8,7 +8,7 @@ import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
-const { CellMark } = await import('../../../../../../renderer/features/table/saving/cell-mark.svelte.ts');
+const { CellSelection } = await import('../../../../../../renderer/features/table/saving/cell-selection.svelte.ts');
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
 /** @param records By key, in key order. */
@@ -35,7 +35,7 @@ export async function openTable(records: Readonly<Record<string, object>>) {
     'b',
   );
   await soon(async () => assert.equal(table.loading, false));
-  const mark = new CellMark(table);
+  const mark = new CellSelection(table);
   const member = {
     get: ({ key }: Params<'get'>) => api(key).get({ bucket: 'b', key: 'k' }),
     put: (params: Params<'put'>) => api(params.key).put({ ...params, key: 'k' }),

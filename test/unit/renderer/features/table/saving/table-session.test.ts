@@ -56,11 +56,11 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     const id = windowIds.get(window) ?? newWriteId();
     windowIds.set(window, id);
     living.add(id);
-    Object.assign(window, { life: { id, living: () => Promise.resolve(living) } });
+    Object.assign(window, { presence: { id, openWindowIds: () => Promise.resolve(living) } });
     return TableSession.open(window, 'b', {
       look: {},
-      tell: (words) => told.push(words),
-      tellLater: ({ text }) => told.push(text),
+      onUnsaved: (words) => told.push(words),
+      onLateResult: ({ text }) => told.push(text),
       page,
     });
   };
@@ -81,7 +81,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
 test('TB-6 unsaved cells are still there when the user returns', async () => {
   const { app, device, backs, told, values, open, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();
-  first.mark.set(0, 1);
+  first.selection.set(0, 1);
   first.editing.begin('Attic');
   first.leave(app);
   await soon(async () => assert.deepEqual(told, ['Not saved yet in b: 1 change. Ringleaf has stopped.']));
@@ -110,14 +110,14 @@ test('TB-6 unsaved cells outlive their window', async () => {
     b: { place: 'C3', n: 2 },
   });
   const first = await begin();
-  first.mark.set(0, 1);
-  first.mark.set(1, 1, true);
+  first.selection.set(0, 1);
+  first.selection.set(1, 1, true);
   first.editing.begin('Attic');
   await first.editing.commitToAll();
   await soon(async () => assert.equal(kept.size, 1));
   const beside = open({ ...app } as App);
   await soon(async () => assert.equal(beside.table.loading, false));
-  first.mark.set(0, 2);
+  first.selection.set(0, 2);
   first.editing.begin('7');
   closeWindow();
   assert.equal(beside.editing.failed, 0, 'a window that lives saves what it owes');
@@ -158,7 +158,7 @@ test('TB-6 unsaved cells outlive their window', async () => {
 test('TB-6 a stored draft stays if a larger one does not fit', async () => {
   const { app, open, begin, kept, room, closeWindow } = await stopped({ a: { place: 'B12', n: 1 } });
   const first = await begin();
-  first.mark.set(0, 1);
+  first.selection.set(0, 1);
   first.editing.begin('Attic');
   first.editing.commit();
   await soon(async () => assert.equal(kept.size, 1));
@@ -166,7 +166,7 @@ test('TB-6 a stored draft stays if a larger one does not fit', async () => {
   const again = open({ ...app } as App);
   await soon(async () => assert.equal(again.editing.failed, 1));
   room.chars = 300;
-  again.mark.set(0, 1);
+  again.selection.set(0, 1);
   again.editing.begin('Cellar '.repeat(50));
   closeWindow();
   assert.match([...kept.values()].join(), /Attic/);
@@ -178,8 +178,8 @@ test("TB-6 a closed window's cells do not overwrite later remote changes", async
     b: { place: 'C3', n: 2 },
   });
   const first = await begin();
-  first.mark.set(0, 1);
-  first.mark.set(1, 1, true);
+  first.selection.set(0, 1);
+  first.selection.set(1, 1, true);
   await first.editing.clear();
   closeWindow();
   await changeElsewhere('b', { place: 'theirs' });
@@ -209,8 +209,8 @@ test('TB-12 a late save reports the cells that others have changed', async () =>
       b: { place: 'C3' },
     });
     const first = await begin();
-    first.mark.set(0, 1);
-    first.mark.set(1, 1, true);
+    first.selection.set(0, 1);
+    first.selection.set(1, 1, true);
     await first.editing.clear();
     for (const key of ['a', 'b']) await changeElsewhere(key, { place: 'theirs' });
     if (isClosed) closeWindow();
@@ -235,13 +235,13 @@ test('TB-6 the next window restores invalid input to its cell', async () => {
   });
   const first = await begin();
   device.isGone = false;
-  first.mark.set(1, 1);
+  first.selection.set(1, 1);
   first.editing.begin('1.12.2026');
   closeWindow();
   const later = { ...app } as App;
   const again = open(later);
   await soon(async () => assert.equal(again.editing.typed, '1.12.2026'));
-  assert.deepEqual([again.mark.index, again.editing.fault === null, told], [1, false, []]);
+  assert.deepEqual([again.selection.index, again.editing.validationError === null, told], [1, false, []]);
   again.editing.typed = '2026-12-01';
   again.leave(later);
   await soon(async () =>
@@ -258,7 +258,7 @@ test('TB-6 invalid input is reported if its cell is gone', async () => {
     b: { bought: '2026-03-03' },
   });
   const first = await begin();
-  first.mark.set(1, 1);
+  first.selection.set(1, 1);
   first.editing.begin('1.12.2026');
   closeWindow();
   const later = {

@@ -55,7 +55,7 @@ async function setUp(context: TestContext) {
 test('LV-47 a table shows a cell that somebody else types in', async (context) => {
   const { anna, ben } = await setUp(context);
   const row = recordOf('{"name":"North","seats":4}');
-  ben.tell(typed(row, 'seats', '40'));
+  ben.update(typed(row, 'seats', '40'));
   context.mock.timers.tick(100);
   const mark = anna.marksIn(row).fields.get('seats');
   assert.deepEqual([mark?.field?.written, mark?.here], ['40', ['ben']]);
@@ -70,13 +70,13 @@ test('LV-47 a committed cell shows its value until its save arrives', async (con
   const { anna, ben } = await setUp(context);
   const row = recordOf('{"name":"North","seats":4}');
   const first = typed(row, 'seats', '40');
-  ben.tell(first);
+  ben.update(first);
   ben.leave(() => first.text);
   const mark = anna.marksIn(row).fields.get('seats');
   assert.deepEqual([mark?.field?.written, mark?.here], ['40', []]);
   // Ben edits the next cell of the row before Anna has read his save.
   const saved = recordOf(first.text);
-  ben.tell(typed(saved, 'name', '"South"'));
+  ben.update(typed(saved, 'name', '"South"'));
   context.mock.timers.tick(100);
   const fields = [...anna.marksIn(row).fields].map(([name, { field }]) => [name, field?.written]);
   assert.deepEqual(fields, [

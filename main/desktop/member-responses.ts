@@ -1,0 +1,131 @@
+/** Validates and reads the member's responses, which come from another process. */
+import * as v from 'valibot';
+import { autoMerge } from '../shared/merge/auto-merge.ts';
+import type { Waiting } from './quit-plan.ts';
+import type { DesktopFacts, MemberPhase } from './tray-model.ts';
+import { t } from './messages.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { closingText } from '../shared/phrases.ts';
+
+const count = v.pipe(v.number(), v.minValue(0));
+const phraseSchema: v.GenericSchema<Phrase> = v.object({
+  catalog: v.string(),
+  id: v.string(),
+  values: v.record(v.string(), v.union([v.string(), v.number(), v.lazy(() => phraseSchema)])),
+  text: v.string(),
+});
+const statusSchema = v.object({
+  memberId: v.string(),
+  team: v.nullable(v.object({ name: v.string() })),
+  membership: v.nullish(v.object({ status: v.string() })),
+  counts: v.object({ members: count, alive: count }),
+  hints: v.record(v.string(), count),
+  disk: v.object({ readOnly: v.nullable(v.string()) }),
+  quarantine: v.nullish(v.string()),
+  closing: v.object({
+    verdict: v.string(),
+    isSafe: v.boolean(),
+    words: v.string(),
+    detail: v.string(),
+    phrases: v.exactOptional(v.object({ words: phraseSchema, detail: v.exactOptional(phraseSchema) })),
+    underWay: count,
+  }),
+});
+
+export type ParsedStatus = v.InferOutput<typeof statusSchema>;
+
+/** Returns `null` if the response does not match the schema. */
+export function parseStatus(answer: unknown): ParsedStatus | null {
+  const parsed = v.safeParse(statusSchema, answer);
+  return parsed.success ? parsed.output : null;
+}
+
+export interface MemberSnapshot {
+  readonly phase: MemberPhase;
+  readonly status: ParsedStatus | null;
+  readonly conflicts: number;
+  readonly safeModeReason: string | null;
+}
+
+export function factsOf({ phase, status, conflicts, safeModeReason }: MemberSnapshot): DesktopFacts {
+  return {
+    phase,
+    team: status?.team?.name ?? null,
+    conflicts,
+    members: status?.counts.members ?? 0,
+    alive: status?.counts.alive ?? 0,
+    waiting: hintsOf(status),
+    isFetching: status?.membership?.status === 'joining',
+    notSafe: status === null || status.closing.isSafe ? null : closingText(status.closing).words,
+    problem: problemOf(status, safeModeReason),
+  };
+}
+
+function problemOf(status: ParsedStatus | null, safeModeReason: string | null): string | null {
+  if (safeModeReason !== null) return t('cannotStart');
+  if (status?.membership?.status === 'removed') return t('removed');
+  if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null) return t('readOnly');
+  return null;
+}
+
+const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self: v.boolean() });
+
+/** @param members The result of the `members` call. */
+export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
+  const known = v.safeParse(v.array(memberSchema), members);
+  const targets = new Set(
+    Object.entries(status.hints)
+      .filter(([, hints]) => hints > 0)
+      .map(([target]) => target),
+  );
+  const reachable =
+    known.success && known.output.some(({ memberId, liveness }) => liveness === 'alive' && targets.has(memberId));
+  const { verdict, isSafe, underWay } = status.closing;
+  const { words, detail } = closingText(status.closing);
+  return { underWay, isSafe, isReadOnly: verdict === 'read-only', hints: hintsOf(status), reachable, words, detail };
+}
+
+function hintsOf(status: ParsedStatus | null): number {
+  return Object.values(status?.hints ?? {}).reduce((sum, hints) => sum + hints, 0);
+}
+
+const readSchema = v.object({ siblings: v.array(v.object({ writtenBy: v.string(), writtenAt: v.string() })) });
+
+export function parseSiblings(answer: unknown): readonly { writtenBy: string; writtenAtMs: number }[] {
+  const parsed = v.safeParse(readSchema, answer);
+  return parsed.success
+    ? parsed.output.siblings.map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAtMs: Date.parse(writtenAt) }))
+    : [];
+}
+
+const versionSchema = v.object({
+  dot: v.string(),
+  deleted: v.boolean(),
+  value: v.nullable(v.string()),
+  encoding: v.picklist(['utf8', 'base64']),
+  contentType: v.string(),
+});
+const versionsSchema = v.object({
+  siblings: v.array(versionSchema),
+  base: v.optional(versionSchema),
+  baseIsOld: v.optional(v.boolean()),
+});
+
+/** Whether a conflict needs manual merging. An unreadable response counts as one that does. */
+export function needsManualMerge(answer: unknown): boolean {
+  const parsed = v.safeParse(versionsSchema, answer);
+  if (!parsed.success) return true;
+  const { siblings, base, baseIsOld } = parsed.output;
+  return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base) === undefined;
+}
+
+/** Whether auto-merge is on, given the result of `getBucket`. */
+export function isAutoMergeOn(answer: unknown): boolean {
+  return v.safeParse(v.object({ merging: v.literal('auto') }), answer).success;
+}
+
+/** The number of conflicts in the result of the `conflicts` call. */
+export function parseConflictCount(answer: unknown): number | null {
+  const parsed = v.safeParse(v.object({ conflicts: v.array(v.unknown()) }), answer);
+  return parsed.success ? parsed.output.conflicts.length : null;
+}

@@ -1,0 +1,54 @@
+/**
+ * Merges versions automatically if they have a common base and their edits do not overlap. It never merges an edit with
+ * a deletion, two edits of the same line or field, or binary values, and rejects results that break the rules of
+ * merge-law.ts.
+ *
+ * The result depends only on the versions, not on their arrival order or on the merging member. Members that merge
+ * concurrently therefore write the same bytes.
+ */
+import { ABSENT, type Cell, type Decision } from './decision.ts';
+import { modelOf, textOf, type MergeModel } from './merge-model.ts';
+import { groupEqual, columnOf, kindOf, representativeOf, type Version } from './versions.ts';
+
+/** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
+const PROSE = /^text\/(plain|markdown)\b/i;
+
+export function isProse(contentType: string): boolean {
+  return PROSE.test(contentType);
+}
+
+export interface Merged {
+  readonly value: string;
+  readonly contentType: string;
+}
+
+/** Returns `undefined` if there is nothing to merge or a user has to decide. */
+export function autoMerge(versions: readonly Version[], base: Version | undefined): Merged | undefined {
+  if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
+  const kind = kindOf([base, ...versions]);
+  const columns = groupEqual(versions, kind).map((group) => columnOf(representativeOf(group, base), kind));
+  const model = modelOf({ kind, columns, base: columnOf(base, kind) });
+  const contentType = typeIn(model);
+  const isNote = kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
+  const text = textIn(model, isNote);
+  return text === undefined || contentType === undefined ? undefined : { value: text, contentType };
+}
+
+function textIn(model: MergeModel, isNote: boolean): string | undefined {
+  const { body, decisions } = model;
+  const taken = ({ verdict }: Decision): Cell | undefined => {
+    if (verdict.state === 'auto') return verdict.take;
+    return isNote && verdict.why === 'changed-differently' ? verdict.joined : undefined;
+  };
+  if (body.kind === 'binary' || decisions.some((decision) => taken(decision) === undefined)) return undefined;
+  return textOf({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
+}
+
+/** The merged content type; `undefined` if versions changed it differently. */
+function typeIn({ contentType, columns: [first] }: MergeModel): string | undefined {
+  if (contentType === undefined) return first?.contentType;
+  const { verdict } = contentType;
+  return verdict.state === 'auto' && verdict.take.is === 'value' && typeof verdict.take.value === 'string'
+    ? verdict.take.value
+    : undefined;
+}

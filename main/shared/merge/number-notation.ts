@@ -1,0 +1,56 @@
+/**
+ * Restores the notation of numbers in merged JSON. `12.50` equals `12.5`, so the merge does not see such a change. A
+ * notation typed during the merge has priority, followed by one that a sibling gave to an otherwise unchanged number.
+ */
+import { rowsById } from './array-rows.ts';
+import { parseSource, type SourceNode } from './json-source.ts';
+import { valueIn } from './json-value.ts';
+
+interface Place {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+type Numbers = ReadonlyMap<string, Place>;
+
+export interface NotationSources {
+  readonly siblings: readonly string[];
+  readonly base?: string | undefined;
+  /** The merged JSON with edited values exactly as they were typed. */
+  readonly typed?: string | undefined;
+}
+
+export function withNumbersOf(merged: string, { siblings, base, typed }: NotationSources): string {
+  const [before, asked, ...others] = [base ?? '', typed ?? '', ...siblings].map(numbersIn);
+  let [text, done] = ['', 0];
+  for (const [path, { from, to, text: now }] of numbersIn(merged)) {
+    const isSame = (other: string | undefined): other is string => other !== undefined && Number(other) === Number(now);
+    const was = before?.get(path)?.text;
+    const spelt = isSame(was)
+      ? others.map((numbers) => numbers.get(path)?.text).find((other) => isSame(other) && other !== was)
+      : undefined;
+    const wanted = asked?.get(path)?.text;
+    text += merged.slice(done, from) + (isSame(wanted) ? wanted : (spelt ?? now));
+    done = to;
+  }
+  return text + merged.slice(done);
+}
+
+/**
+ * The numbers of a JSON text by path, in document order. Paths use the id of a row, and the index of any other item.
+ */
+function numbersIn(text: string): Numbers {
+  const parsed = parseSource(text);
+  return new Map('root' in parsed ? placesIn(parsed.root, text, '') : []);
+}
+
+function placesIn(node: SourceNode, text: string, path: string): readonly (readonly [string, Place])[] {
+  const { from, to } = node;
+  if (node.kind === 'number') return [[path, { from, to, text: text.slice(from, to) }]];
+  if (node.kind === 'object')
+    return node.parts.flatMap(({ name, value }) => placesIn(value, text, `${path}.${JSON.stringify(name)}`));
+  if (node.kind !== 'array') return [];
+  const ids = [...(rowsById(valueIn(node, text) ?? null)?.keys() ?? node.parts.keys())];
+  return node.parts.flatMap((item, index) => placesIn(item, text, `${path}[${ids[index]}]`));
+}

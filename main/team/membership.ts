@@ -1,0 +1,20 @@
+/** This device's membership status, as data and as a message. */
+import { toRemovedBy, whoIn } from '../engine/outcomes.ts';
+import type { MembershipInfo } from '../contract/index.ts';
+import { formatAuthor } from '../formats/author.ts';
+import type { Engine } from '../engine/engine.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { t } from '../shared/messages/membership.ts';
+
+export function membershipOf(engine: Engine): MembershipInfo {
+  const { status, removal } = engine.standing();
+  if (removal === undefined) return { status, removed: null };
+  return { status, removed: toRemovedBy(removal, whoIn(engine)) };
+}
+
+export function removedPhrase({ removed }: MembershipInfo): Phrase {
+  if (removed === null) return t.phrase('removedWithInviter');
+  return t.phrase('removedBy', {
+    name: formatAuthor({ id: removed.by, name: removed.byName, person: removed.byPerson }),
+  });
+}

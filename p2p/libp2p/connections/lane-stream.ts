@@ -1,0 +1,245 @@
+/**
+ * One lane of a connection: a long-lived bidirectional stream, opened by the dialling side.
+ *
+ *     team proof, see `team-proof.ts`
+ *     dialler ── hello ──▶ listener     if not admitted, the stream is reset without a reply
+ *     dialler ◀── hello ── listener     if not admitted, the stream is reset
+ *     dialler ── empty ──▶ listener     "ready": confirms that the listener was admitted
+ *     frames in both directions
+ *
+ * Neither side therefore uses a lane that the other has refused, and no frame precedes the hellos. Two refusals are
+ * explained, so that the user can be informed: a removed member gets a refusal instead of the hello, and a cloned
+ * member gets one instead of the hello or "ready".
+ *
+ * A socket may deliver tens of thousands of small frames at once. A lane processes a limited number per turn and then
+ * yields. It stays paused meanwhile, which applies backpressure to the sender.
+ */
+import type { Stream, StreamMessageEvent } from '@libp2p/interface';
+import { FRAME_BYTES, FRAME_TIME_MAX_MS } from '../../wire/limits.ts';
+import { FrameReader } from '../framing/frame-reader.ts';
+import { FrameWriter } from '../framing/frame-writer.ts';
+import { decodeHello, REFUSAL_VERSION } from './hello.ts';
+import type { Hello } from './hello.ts';
+import { FRAMES_PER_TURN_MAX, HELLO_MAX_BYTES, LANE_UNREAD_MAX_BYTES, READ_SLICE_BYTES } from '../limits.ts';
+import { SendBudget } from '../framing/send-budget.ts';
+import { PROOF_MAX_BYTES } from './team-proof.ts';
+import type { Step, TeamProof } from './team-proof.ts';
+
+export interface LaneEvents {
+  /** The peer failed the team proof. */
+  stranger(): void;
+  accepts(hello: Hello): Verdict;
+  /** Encodes the refusal to send to the peer. */
+  refusal(verdict: ExplainedRefusal): Uint8Array;
+  /** The peer refused us and gave a reason. */
+  refused(refusal: Hello): void;
+  ready(hello: Hello): void;
+  frame(payload: Uint8Array): void;
+  /** Called at most once, however the lane ends. */
+  closed(reason: string): void;
+}
+
+/** Refusals that are explained to the peer: it was removed, or a clone of it is running. */
+export type ExplainedRefusal = 'removed' | 'copy';
+export type Verdict = 'yes' | 'no' | ExplainedRefusal;
+
+const READY = new Uint8Array(0);
+
+export class LaneStream {
+  readonly writer: FrameWriter;
+  readonly #stream: Stream;
+  readonly #dialled: boolean;
+  readonly #proof: TeamProof;
+  readonly #ownHello: () => Uint8Array;
+  readonly #events: LaneEvents;
+  readonly #reader: FrameReader;
+  #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
+  #theirs: Hello | undefined;
+  /** Received chunks awaiting processing, as a stack: the last element is next. */
+  #unread: Uint8Array[] = [];
+  #frames = 0;
+  /** The partial inbound frame at the last tick, when it was first seen, and its size so far. */
+  #inbound: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = {
+    frame: undefined,
+    sinceMs: 0,
+    bytes: 0,
+  };
+  /** Bytes sent as of the last tick, if more were still queued. */
+  #leaving: number | undefined;
+
+  constructor(
+    stream: Stream,
+    proof: TeamProof,
+    ownHello: () => Uint8Array,
+    events: LaneEvents,
+    budget = new SendBudget(),
+  ) {
+    this.#stream = stream;
+    this.#reader = new FrameReader(PROOF_MAX_BYTES, budget.inbound);
+    this.#proof = proof;
+    this.#dialled = proof.opening !== undefined;
+    this.#ownHello = ownHello;
+    this.#events = events;
+    this.writer = new FrameWriter(stream, budget);
+    stream.maxReadBufferLength = LANE_UNREAD_MAX_BYTES;
+    stream.addEventListener('close', (event) => {
+      this.#end(event.error?.message ?? 'the stream closed');
+    });
+    stream.addEventListener('remoteCloseWrite', () => {
+      this.close('the peer closed the lane');
+    });
+    stream.addEventListener('message', (event) => {
+      this.#onMessage(event);
+    });
+    if (proof.opening !== undefined) this.writer.send(proof.opening);
+  }
+
+  get skippedFrames(): number {
+    return this.#reader.skippedFrames;
+  }
+
+  close(reason: string): void {
+    this.#stream.abort(new Error(reason));
+    this.#end(reason);
+  }
+
+  /**
+   * Call periodically. Flushes the writer, and closes the lane if a frame takes too long to arrive.
+   * @returns Whether a transfer in either direction that was pending at the last tick has progressed.
+   */
+  tick(nowMs: number): boolean {
+    this.writer.flush();
+    const hasCome = this.#checkInbound(nowMs);
+    const { sentBytes, queuedBytes } = this.writer;
+    const hasLeft = this.#leaving !== undefined && sentBytes > this.#leaving;
+    this.#leaving = queuedBytes > 0 || this.#stream.writeBufferLength > 0 ? sentBytes : undefined;
+    return hasCome || hasLeft;
+  }
+
+  #checkInbound(nowMs: number): boolean {
+    const { currentFrame: frame, receivedBytes: bytes } = this.#reader;
+    const { frame: known, sinceMs, bytes: before } = this.#inbound;
+    const isSame = frame === known;
+    this.#inbound = { frame, sinceMs: isSame ? sinceMs : nowMs, bytes };
+    if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS)
+      this.close('a frame did not get whole in time');
+    return isSame && bytes > before;
+  }
+
+  #onMessage(event: StreamMessageEvent): void {
+    const parts = event.data instanceof Uint8Array ? [event.data] : [...event.data];
+    this.#unread.unshift(...parts.reverse());
+    if (this.#stream.readStatus !== 'paused') this.#takeTurn();
+  }
+
+  #takeTurn(): void {
+    this.#frames = 0;
+    try {
+      for (let part = this.#unread.pop(); part !== undefined && this.#step !== 'closed'; part = this.#unread.pop()) {
+        if (part.byteLength > READ_SLICE_BYTES) this.#unread.push(part.subarray(READ_SLICE_BYTES));
+        this.#reader.push(part.subarray(0, READ_SLICE_BYTES), (payload) => {
+          this.#frames += 1;
+          this.#onPayload(payload);
+        });
+        if (this.#frames >= FRAMES_PER_TURN_MAX && this.#unread.length > 0) break;
+      }
+    } catch (error) {
+      this.close(error instanceof Error ? error.message : String(error));
+    }
+    if (this.#unread.length > 0) this.#waitForTurn();
+    else if (this.#stream.readStatus === 'paused') this.#stream.resume();
+  }
+
+  #waitForTurn(): void {
+    if (this.#stream.readStatus === 'readable') this.#stream.pause();
+    setImmediate(() => {
+      if (this.#step === 'closed') this.#unread = [];
+      else this.#takeTurn();
+    });
+  }
+
+  #onPayload(payload: Uint8Array): void {
+    switch (this.#step) {
+      case 'open':
+        this.#events.frame(payload);
+        return;
+      case 'proof':
+        this.#onProof(this.#proof.take(payload));
+        return;
+      case 'hello':
+        this.#onHello(decodeHello(payload));
+        return;
+      case 'ready-frame':
+        if (payload.byteLength === READY.byteLength) this.#open();
+        else if (!this.#isRefusal(decodeHello(payload))) this.close('neither ready nor a refusal');
+        return;
+      case 'refusing':
+      case 'closed':
+        return;
+    }
+  }
+
+  #onProof({ state, send }: Step): void {
+    if (send !== undefined) this.writer.send(send);
+    if (state === 'wrong') this.#turnAway();
+    if (state !== 'proven') return;
+    this.#step = 'hello';
+    this.#reader.setMaxBytes(HELLO_MAX_BYTES);
+    if (this.#dialled) this.writer.send(this.#ownHello());
+  }
+
+  /** The dialler waits for the listener to read the rejection and hang up, or for the deadline. */
+  #turnAway(): void {
+    this.#events.stranger();
+    if (this.#dialled) this.#step = 'refusing';
+    else this.close('not of this team');
+  }
+
+  #onHello(hello: Hello | undefined): void {
+    if (this.#dialled && this.#isRefusal(hello)) return;
+    const verdict = hello === undefined ? 'no' : this.#events.accepts(hello);
+    if (verdict !== 'yes') {
+      this.#refuse(verdict);
+      return;
+    }
+    this.#theirs = hello;
+    if (this.#dialled) {
+      this.writer.send(READY);
+      this.#open();
+      return;
+    }
+    this.#step = 'ready-frame';
+    this.writer.send(this.#ownHello());
+  }
+
+  /** After an explained refusal, the peer hangs up; otherwise the connection's deadline closes it. */
+  #refuse(verdict: Exclude<Verdict, 'yes'>): void {
+    if (verdict === 'no' || (verdict === 'removed' && this.#dialled)) {
+      this.close('the hello was refused');
+      return;
+    }
+    this.#step = 'refusing';
+    this.writer.send(this.#events.refusal(verdict));
+  }
+
+  #isRefusal(hello: Hello | undefined): boolean {
+    if (hello?.version !== REFUSAL_VERSION) return false;
+    this.#events.refused(hello);
+    this.close('refused by the other side');
+    return true;
+  }
+
+  #open(): void {
+    this.#step = 'open';
+    this.#reader.setMaxBytes(FRAME_BYTES);
+    if (this.#theirs !== undefined) this.#events.ready(this.#theirs);
+  }
+
+  #end(reason: string): void {
+    if (this.#step === 'closed') return;
+    this.#step = 'closed';
+    this.#reader.end();
+    this.writer.end();
+    this.#events.closed(reason);
+  }
+}

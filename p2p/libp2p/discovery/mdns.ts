@@ -1,0 +1,215 @@
+/**
+ * Discovers members on the local network by multicast DNS (RFC 6762), on every interface, over IPv4 and IPv6.
+ *
+ * A socket receives on an interface only after joining the group there, and the OS silently drops that membership when
+ * an adapter disappears or the machine sleeps. This class therefore listens for its own queries, which loop back on
+ * every working interface. If one does not, or the interfaces change, the sockets are reopened.
+ *
+ *     every 10 s   query ──▶ group ──▶ peers respond to the group
+ *                    ▲─────────┘ looped back, or else the interface is "deaf"
+ */
+import { randomBytes } from 'node:crypto';
+import { createSocket } from 'node:dgram';
+import type { RemoteInfo, Socket } from 'node:dgram';
+import { isDeepStrictEqual } from 'node:util';
+import { addressesToAdvertise } from '../../membership/listen-addresses.ts';
+import type { MemberId } from '../../types.ts';
+import { reasonOf } from '../log.ts';
+import type { NetLog } from '../log.ts';
+import { currentEndpoints } from './mdns-endpoints.ts';
+import type { Endpoint } from './mdns-endpoints.ts';
+import { decodeMdnsMessage, encodeAnswer, encodeQuery } from './mdns-message.ts';
+
+export interface MdnsInit {
+  readonly service: string;
+  /** The addresses to advertise. If empty, this instance only queries. */
+  readonly addresses: () => readonly string[];
+  /** Extra TXT strings to advertise. */
+  readonly texts?: readonly string[];
+  readonly onFound: (member: MemberId, addresses: readonly string[], texts: readonly string[]) => void;
+  /** Defaults to 10 s. Must exceed `LOOPBACK_TIMEOUT_MS`. */
+  readonly queryEveryMs?: number;
+  readonly log: NetLog;
+}
+
+const GROUPS = { udp4: '224.0.0.251', udp6: 'ff02::fb' } as const;
+const PORT = 5_353;
+const QUERY_EVERY_MS = 10_000;
+/** How often interfaces are polled, for example to notice a newly connected cable. */
+const POLL_EVERY_MS = 1_000;
+/** A query loops back within a millisecond, but a busy machine takes longer to process it. */
+const LOOPBACK_TIMEOUT_MS = 2_000;
+/** Minimum interval between multicast responses (RFC 6762, section 6). */
+const RESPOND_EVERY_MS = 1_000;
+/** Limits reopening, which does not help if a tunnel or firewall blocks multicast. */
+const REOPEN_EVERY_MS = 30_000;
+const TTL = 255;
+
+export class Mdns {
+  readonly #init: MdnsInit;
+  readonly #name = randomBytes(8).toString('hex');
+  readonly #timer: NodeJS.Timeout;
+  readonly #sockets = new Map<Endpoint['type'], Socket>();
+  #endpoints: readonly Endpoint[] = [];
+  #lastQuery: Query = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, heard: new Set() };
+  #deaf: readonly Endpoint[] = [];
+  #openedMs = 0;
+  #respondedMs = Number.NEGATIVE_INFINITY;
+  #responseTimer: NodeJS.Timeout | undefined;
+  /** Serializes sends, because the outgoing interface is a setting of the whole socket. */
+  #sending: Promise<unknown> = Promise.resolve();
+
+  constructor(init: MdnsInit) {
+    this.#init = init;
+    this.#timer = setInterval(() => this.#poll(), POLL_EVERY_MS);
+    this.#timer.unref();
+    this.#poll();
+  }
+
+  /** Addresses of the local interfaces that receive no multicast on either IP version. */
+  get deaf(): readonly string[] {
+    const hearing = new Set(
+      this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter),
+    );
+    return this.#deaf.filter(({ adapter }) => !hearing.has(adapter)).map(({ address }) => address);
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    clearTimeout(this.#responseTimer);
+    this.#close();
+  }
+
+  #poll(): void {
+    const present = currentEndpoints();
+    const agoMs = performance.now() - this.#lastQuery.atMs;
+    if (!isDeepStrictEqual(present, this.#endpoints)) {
+      this.#open(present);
+      this.#query();
+    } else if (!this.#lastQuery.isChecked && agoMs >= LOOPBACK_TIMEOUT_MS) {
+      this.#check();
+    } else if (agoMs >= (this.#init.queryEveryMs ?? QUERY_EVERY_MS)) {
+      const isOld = performance.now() - this.#openedMs >= REOPEN_EVERY_MS;
+      const hasFailed = present.some(({ type }) => !this.#sockets.has(type));
+      if (hasFailed || (this.#deaf.length > 0 && isOld)) this.#open(present);
+      this.#query();
+    }
+  }
+
+  #check(): void {
+    const deaf = this.#endpoints.filter(({ address }) => !this.#lastQuery.heard.has(address));
+    const isKnown = deaf.every((endpoint) => this.#isDeaf(endpoint));
+    this.#lastQuery.isChecked = true;
+    this.#deaf = deaf;
+    if (isKnown) return;
+    this.#init.log.info(
+      { deaf: deaf.map(({ address }) => address) },
+      'mDNS hears nothing on an interface: its socket is made anew.',
+    );
+    this.#open(this.#endpoints);
+    this.#query();
+  }
+
+  #isDeaf({ address }: Endpoint): boolean {
+    return this.#deaf.some((endpoint) => endpoint.address === address);
+  }
+
+  #query(): void {
+    this.#lastQuery = { atMs: performance.now(), isChecked: false, heard: new Set() };
+    this.#send(encodeQuery(this.#init.service, this.#name));
+  }
+
+  #receive(message: Uint8Array, from: RemoteInfo): void {
+    const decoded = decodeMdnsMessage(this.#init.service, message);
+    if (decoded === undefined) return;
+    if (decoded.by === this.#name) this.#lastQuery.heard.add(from.address.replace(/%.*/, ''));
+    else if (decoded.kind === 'question') this.#scheduleResponse();
+    else if (decoded.member !== undefined) this.#init.onFound(decoded.member, decoded.addresses, decoded.texts);
+  }
+
+  /** Sends one response for all queries within a second. */
+  #scheduleResponse(): void {
+    const waitMs = Math.max(0, this.#respondedMs + RESPOND_EVERY_MS - performance.now());
+    this.#responseTimer ??= setTimeout(() => {
+      this.#responseTimer = undefined;
+      this.#respondedMs = performance.now();
+      const addresses = addressesToAdvertise(this.#init.addresses());
+      if (addresses.length > 0) this.#send(encodeAnswer(this.#init.service, this.#name, addresses, this.#init.texts));
+    }, waitMs).unref();
+  }
+
+  #open(endpoints: readonly Endpoint[]): void {
+    this.#close();
+    this.#endpoints = endpoints;
+    this.#openedMs = performance.now();
+    const types = new Set(endpoints.map(({ type }) => type));
+    this.#sending = Promise.all(
+      [...types].map((type) =>
+        this.#bind(
+          type,
+          endpoints.filter((endpoint) => endpoint.type === type),
+        ),
+      ),
+    );
+  }
+
+  /** Resolves when the socket has joined its group on these endpoints, or has failed. */
+  #bind(type: Endpoint['type'], endpoints: readonly Endpoint[]): Promise<void> {
+    const socket = createSocket({ type, reuseAddr: true, ipv6Only: type === 'udp6' });
+    this.#sockets.set(type, socket);
+    socket.on('message', (message, from) => this.#receive(message, from));
+    return new Promise((resolve) => {
+      socket.on('error', (error) => {
+        this.#init.log.info({ reason: reasonOf(error) }, 'mDNS failed; it is tried again.');
+        if (this.#sockets.get(type) === socket && this.#sockets.delete(type)) socket.close();
+        resolve();
+      });
+      socket.bind(PORT, () => {
+        for (const endpoint of endpoints) this.#join(socket, endpoint);
+        resolve();
+      });
+    });
+  }
+
+  #join(socket: Socket, { type, address, selector }: Endpoint): void {
+    try {
+      socket.setMulticastTTL(TTL);
+      socket.addMembership(GROUPS[type], selector);
+    } catch (error) {
+      this.#init.log.info({ address, reason: reasonOf(error) }, 'mDNS cannot be heard on an interface.');
+    }
+  }
+
+  #send(message: Uint8Array): void {
+    const [sockets, endpoints] = [new Map(this.#sockets), this.#endpoints];
+    this.#sending = this.#sending.then(async () => {
+      for (const endpoint of endpoints) {
+        const socket = sockets.get(endpoint.type);
+        if (socket !== undefined && socket === this.#sockets.get(endpoint.type))
+          await sendBy(socket, endpoint, message);
+      }
+    });
+  }
+
+  #close(): void {
+    for (const socket of this.#sockets.values()) socket.close();
+    this.#sockets.clear();
+  }
+}
+
+/** The latest query, and the interfaces on which it looped back. */
+interface Query {
+  readonly atMs: number;
+  readonly heard: Set<string>;
+  isChecked: boolean;
+}
+
+/** Skips an interface that cannot send; the loopback check detects the failure. */
+async function sendBy(socket: Socket, { type, selector }: Endpoint, message: Uint8Array): Promise<void> {
+  try {
+    socket.setMulticastInterface(selector);
+    await new Promise((resolve) => socket.send(message, PORT, GROUPS[type], resolve));
+  } catch {
+    // The adapter has just disappeared.
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * Finds the inviter, at the invite's addresses or wherever it has moved since. An invite is valid for a day, during
+ * which a laptop may change networks or restart on another port.
+ *
+ *     invite's addresses ─── no answer ─ ─ ─
+ *         mDNS ────────────── response ─── dial
+ *         other members ───── lookup ───── dial
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Connection } from '@libp2p/interface';
+import type { Multiaddr } from '@multiformats/multiaddr';
+import type { MemberId } from '../../types.ts';
+import { memberMultiaddrs, memberOf, parseAddress } from '../dialling/addresses.ts';
+import { outcomeOf } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/dial-failure.ts';
+import { dialFirst } from '../dialling/dial-first.ts';
+import type { DialAddress } from '../dialling/dial-first.ts';
+import type { Invite } from './invite.ts';
+import type { NetLog } from '../log.ts';
+import { Mdns } from '../discovery/mdns.ts';
+import { teamTags } from '../team-tag.ts';
+import { lookUpAddresses } from './address-lookup.ts';
+
+export interface SearchInit {
+  readonly invite: Invite;
+  readonly self: MemberId;
+  readonly dial: DialAddress;
+  readonly mdns: boolean;
+  readonly log: NetLog;
+}
+
+/** The invite's addresses usually work, so the other methods start later. */
+const HEAD_START_MS = 1_000;
+const TRIES_MAX = 6;
+const AGAIN_AFTER_MS = 500;
+/** Outcomes in which the peer may have accepted the connection and then dropped it. */
+const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'timed-out', 'failed'];
+/** Members respond to mDNS queries within a second. */
+const MDNS_WAIT_MS = 5_000;
+
+/** @throws AggregateError of the failed dials, if every method failed. */
+export async function findInviter(init: SearchInit, signal: AbortSignal): Promise<Connection> {
+  const { invite, dial } = init;
+  const over = new AbortController();
+  const until = AbortSignal.any([signal, over.signal]);
+  const failures: unknown[] = [];
+  const dialAt = (addresses: readonly string[]): Promise<Connection> =>
+    dialFirst(memberMultiaddrs(invite.inviter, addresses), dial, until).catch((error: unknown) => {
+      failures.unshift(error);
+      throw error;
+    });
+  const direct = untilAnswered(() => dialAt(invite.addresses), until);
+  const failed = new Promise<void>((resolve) => void direct.catch(() => resolve()));
+  const isSlow = Promise.race([failed, delay(HEAD_START_MS, undefined, { signal: until, ref: false })]);
+  const elsewhere = async (
+    search: (init: SearchInit, signal: AbortSignal) => Promise<readonly string[]>,
+  ): Promise<Connection> => {
+    await isSlow;
+    until.throwIfAborted();
+    return dialAt(await search(init, until));
+  };
+  try {
+    return await Promise.any([direct, elsewhere(findByMdns), elsewhere(findThroughMembers)]);
+  } catch {
+    throw new AggregateError(failures, 'No address of the inviter answered.');
+  } finally {
+    over.abort();
+  }
+}
+
+/**
+ * Retries the dial, because a busy machine may exceed its own handshake timeout and hang up.
+ * @throws The last error, or the first that shows that nothing is listening.
+ */
+async function untilAnswered(dial: () => Promise<Connection>, signal: AbortSignal): Promise<Connection> {
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return await dial();
+    } catch (error) {
+      if (tries === TRIES_MAX || !MAY_BE_BUSY.includes(outcomeOf(error))) throw error;
+    }
+    await delay(AGAIN_AFTER_MS, undefined, { signal, ref: false });
+  }
+}
+
+async function findByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
+  if (!mdns) throw new Error('mDNS is off');
+  const { promise, resolve, reject } = Promise.withResolvers<readonly string[]>();
+  const listener = new Mdns({
+    service: teamTags(invite.teamId).mdnsService,
+    log,
+    addresses: () => [],
+    onFound: (member, addresses) => {
+      if (member === invite.inviter) resolve(addresses);
+    },
+  });
+  const limit = AbortSignal.any([signal, AbortSignal.timeout(MDNS_WAIT_MS)]);
+  limit.addEventListener('abort', () => reject(new Error('not heard by mDNS')));
+  try {
+    return await promise;
+  } finally {
+    listener.stop();
+  }
+}
+
+/** Queries the other members listed in the invite for the inviter's addresses. */
+async function findThroughMembers({ invite, self, dial }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
+  const others = new Map<MemberId, Multiaddr[]>();
+  for (const address of invite.addresses.flatMap((text) => parseAddress(text) ?? [])) {
+    const member = memberOf(address);
+    if (member !== undefined && member !== invite.inviter) others.set(member, [...(others.get(member) ?? []), address]);
+  }
+  return Promise.any(
+    [...others.values()].map(async (addresses) => {
+      const connection = await dialFirst(addresses, dial, signal);
+      return lookUpAddresses(connection, { teamId: invite.teamId, self, member: invite.inviter }, signal);
+    }),
+  );
+}

@@ -1,0 +1,150 @@
+/** Runs pairing (`pairing/pairing.ts`) over its own stream, which a member serves only while it accepts pairing. */
+import { randomBytes } from 'node:crypto';
+import type { Connection, Stream } from '@libp2p/interface';
+import { encodeAnswer, NONCE_BYTES, PAIRING_FRAME_BYTES_MAX } from '../../pairing/messages.ts';
+import type { JoinerNames, Refusal } from '../../pairing/messages.ts';
+import { PairingJoiner, PairingMember } from '../../pairing/pairing.ts';
+import type { JoinerStep } from '../../pairing/pairing.ts';
+import type { MemberId } from '../../types.ts';
+import { memberMultiaddrs } from '../dialling/addresses.ts';
+import { outcomeOf } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/dial-failure.ts';
+import { dialFirst } from '../dialling/dial-first.ts';
+import { FrameStream } from '../framing/frame-stream.ts';
+import type { Identity } from '../keys/identity.ts';
+import { reasonOf } from '../log.ts';
+import type { NetLog } from '../log.ts';
+import type { Neighbour } from '../discovery/pairing-discovery.ts';
+import { createGuestNode } from './guest-node.ts';
+
+export const PAIRING_PROTOCOL = '/ringleaf/pairing/1.0.0';
+/** Timeout for messages that need no user input. */
+const EXCHANGE_MS = 5_000;
+/** Time that users have to compare the words. */
+export const COMPARING_MS = 60_000;
+
+export interface PairingPrompt extends JoinerNames {
+  readonly member: MemberId;
+  /** Displayed as words for the users to compare. */
+  readonly digest: Uint8Array;
+}
+
+/** Decides which devices may request pairing, and asks the local user to confirm. */
+export interface PairingApprover {
+  /** Returns a refusal, or `undefined` to start a session that lasts until `end`. */
+  begin(joiner: MemberId): Refusal | undefined;
+  /**
+   * Shows the request to the user. Resolves with an invite, or `undefined` if declined. Rejects when `signal` aborts.
+   */
+  decide(asked: PairingPrompt, signal: AbortSignal): Promise<string | undefined>;
+  end(joiner: MemberId, outcome: 'let-in' | 'refused' | 'gone'): void;
+}
+
+export interface MemberSide {
+  readonly self: MemberId;
+  readonly desk: PairingApprover;
+  readonly log: NetLog;
+  /** Keeps the connection open for this long. */
+  readonly hold: (connection: Connection, forMs: number) => void;
+}
+
+/** Runs the member's side of one session. */
+export async function servePairing(
+  stream: Stream,
+  connection: Connection,
+  { self, desk, log, hold }: MemberSide,
+): Promise<void> {
+  const joiner = connection.remotePeer.toString();
+  const frames = new FrameStream(stream, PAIRING_FRAME_BYTES_MAX);
+  const side = new PairingMember({ joiner, member: self, nonce: randomBytes(NONCE_BYTES) });
+  const request = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
+  if (request.kind !== 'asked') return stream.abort(new Error('no request'));
+  const refusal = desk.begin(joiner);
+  if (refusal !== undefined) return frames.send(encodeAnswer({ kind: 'refused', why: refusal }));
+  hold(connection, EXCHANGE_MS + COMPARING_MS);
+  let outcome: 'let-in' | 'refused' | 'gone' = 'gone';
+  try {
+    frames.send(request.say);
+    const words = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
+    if (words.kind !== 'compare') throw new Error('it did not keep to its nonce');
+    const invite = await desk.decide({ member: joiner, ...words.asker, digest: words.digest }, whileWaiting(frames));
+    frames.send(encodeAnswer(invite === undefined ? { kind: 'refused', why: 'no' } : { kind: 'invite', invite }));
+    outcome = invite === undefined ? 'refused' : 'let-in';
+  } catch (error) {
+    log.info({ joiner, reason: reasonOf(error) }, 'A device that asked to be let in is gone.');
+    stream.abort(new Error('over'));
+  } finally {
+    desk.end(joiner, outcome);
+  }
+}
+
+/** Aborts when the joiner disconnects, sends an unexpected frame, or times out. */
+function whileWaiting(frames: FrameStream): AbortSignal {
+  const over = new AbortController();
+  void frames.read(AbortSignal.timeout(COMPARING_MS)).then(() => over.abort());
+  return over.signal;
+}
+
+export type PairingEnd =
+  | Extract<JoinerStep, { readonly kind: 'invited' | 'refused' }>
+  /** No connection to the member was made. */
+  | { readonly kind: 'unreachable'; readonly outcome: DialOutcome }
+  /** The member has stopped pairing. */
+  | { readonly kind: 'closed' }
+  /** The member disconnected, or its user did not decide in time. */
+  | { readonly kind: 'unanswered' };
+
+export interface PairingRequest {
+  readonly identity: Identity;
+  readonly neighbour: Pick<Neighbour, 'member' | 'addresses'>;
+  readonly asker: JoinerNames;
+  /** Called once with the digest to display as words. */
+  readonly onCompare: (digest: Uint8Array) => void;
+  /** Aborts when the user cancels. */
+  readonly signal: AbortSignal;
+  readonly log: NetLog;
+}
+
+/** Runs the joiner's side. Never rejects. */
+export async function requestPairing(request: PairingRequest): Promise<PairingEnd> {
+  const { identity, neighbour, signal, log } = request;
+  const node = await createGuestNode(identity);
+  let connection: Connection | undefined;
+  try {
+    const soon = AbortSignal.any([signal, AbortSignal.timeout(EXCHANGE_MS)]);
+    connection = await dialFirst(
+      memberMultiaddrs(neighbour.member, neighbour.addresses),
+      node.services.addresses.dial,
+      soon,
+    );
+    const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: soon });
+    return await converse(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
+  } catch (error) {
+    log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A neighbour could not be asked.');
+    return connection === undefined ? { kind: 'unreachable', outcome: outcomeOf(error) } : { kind: 'closed' };
+  } finally {
+    await node.stop();
+  }
+}
+
+async function converse(
+  frames: FrameStream,
+  { identity, neighbour, asker, signal, onCompare }: PairingRequest,
+): Promise<PairingEnd> {
+  const side = new PairingJoiner(
+    { joiner: identity.peerId, member: neighbour.member, nonce: randomBytes(NONCE_BYTES) },
+    asker,
+  );
+  const next = async (withinMs: number): Promise<JoinerStep> => {
+    const frame = await frames.read(AbortSignal.any([signal, AbortSignal.timeout(withinMs)]));
+    return frame === undefined ? { kind: 'broken' } : side.take(frame);
+  };
+  frames.send(side.opening);
+  const first = await next(EXCHANGE_MS);
+  if (first.kind === 'refused') return first;
+  if (first.kind !== 'compare') return { kind: 'closed' };
+  frames.send(first.say);
+  onCompare(first.digest);
+  const last = await next(EXCHANGE_MS + COMPARING_MS);
+  return last.kind === 'invited' || last.kind === 'refused' ? last : { kind: 'unanswered' };
+}

@@ -1,0 +1,303 @@
+/**
+ * The state of a manual merge: the versions shown, the user's choices, saving and undoing.
+ *
+ *   loading ─▶ merging ─▶ saving ─▶ saved ─▶ undoing ─▶ merging
+ *                 │                             (or calm: nothing to merge)
+ *                 └ a concurrent write is held in `newer` until the user loads it
+ *
+ * Invariant: a save always passes the context of `read`, which holds the versions on screen.
+ */
+import { createContext } from 'svelte';
+import type { ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
+import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
+import { MergeDraft, restore, type DraftStorage } from './model/draft.ts';
+import { columnNames, isOwn } from './model/column-names.ts';
+import { mergeModel, type MergeModel } from './model/merge-model.ts';
+import { outcomeOf } from './model/outcome.ts';
+import { inDisplayOrder } from './model/display-order.ts';
+import {
+  choicesForColumn,
+  carryOver,
+  chosenCell,
+  reduce,
+  UNTOUCHED,
+  type Action,
+  type Choice,
+} from './model/resolution.ts';
+import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
+import { isChange, messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
+import { hasCode } from '../../../main/shared/reads.ts';
+
+export const [getMerge, setMerge] = createContext<Merge>();
+
+export interface MergePorts {
+  readonly api: WriteApi;
+  readonly storage: DraftStorage;
+  readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
+  /** The team id, which keeps the drafts of different teams separate. */
+  readonly team: string;
+  /** This device's member id. Its versions are labelled "Yours". */
+  readonly self: string;
+}
+
+export type Phase = 'loading' | 'failed' | 'calm' | 'merging' | 'saving' | 'saved' | 'undoing';
+/** `columns` shows a column per version; `variants` shows each distinct value once. */
+export type Layout = 'columns' | 'variants';
+export type DecisionState = 'auto' | 'chosen' | 'open' | 'invalid';
+
+/** With more versions than this, the default layout is `variants`. */
+const COLUMNS_MAX = 5;
+
+export class Merge {
+  readonly name: KeyName;
+  readonly #ports: MergePorts;
+  readonly #unsubscribe: () => void;
+  readonly #draft: MergeDraft;
+  #undo: Undo | null = null;
+  /** Member ids of the authors already on screen, in display order. */
+  #shownAuthors: readonly string[] = [];
+
+  phase = $state<Phase>('loading');
+  read = $state.raw<ReadResult | null>(null);
+  resolution = $state.raw(UNTOUCHED);
+  /** A read with newer versions than those on screen. */
+  newer = $state.raw<ReadResult | null>(null);
+  /** The user dismissed the banner about `newer`. */
+  isNewerDismissed = $state(false);
+  focused = $state<string | null>(null);
+  #layout = $state<Layout | null>(null);
+  /** The number of version columns that fit on screen. The view sets it. */
+  fittingColumns = $state(COLUMNS_MAX);
+  error = $state<string | null>(null);
+  saved = $state.raw<Saved | null>(null);
+  draftRestored = $state(false);
+  /** The number of the draft's choices that were dropped because the versions changed. */
+  draftLost = $state(0);
+
+  /** The model in dot order. Results are built from it, so they are the same on every device. */
+  readonly #dotOrdered: MergeModel | null = $derived(this.read === null ? null : mergeModel(this.read));
+  readonly #dotOrderedById: ReadonlyMap<string, Decision> = $derived(
+    new Map(this.#dotOrdered?.decisions.map((decision) => [decision.id, decision])),
+  );
+  /** The model in display order. */
+  readonly model: MergeModel | null = $derived.by(() =>
+    this.#dotOrdered === null ? null : inDisplayOrder(this.#dotOrdered, this.#ports.self, this.#shownAuthors),
+  );
+  /** Display names: the base first, then each column. */
+  readonly names: readonly string[] = $derived.by(() => [
+    t('before'),
+    ...columnNames(this.model?.columns ?? [], this.#ports.self),
+  ]);
+  /** Index of the column named "Yours", or -1. */
+  readonly ownColumn = $derived.by(
+    () => this.model?.columns.findIndex((column) => isOwn(column, this.#ports.self)) ?? -1,
+  );
+  readonly outcome = $derived(this.#dotOrdered === null ? null : outcomeOf(this.#dotOrdered, this.resolution.choices));
+  readonly layout = $derived(
+    this.#layout ??
+      ((this.model?.columns.length ?? 0) > Math.min(this.fittingColumns, COLUMNS_MAX) ? 'variants' : 'columns'),
+  );
+  readonly openCount = $derived(this.outcome?.ready === false ? this.outcome.open.length : 0);
+  readonly canSave = $derived(this.phase === 'merging' && this.outcome?.ready === true);
+  readonly touched = $derived(Object.keys(this.resolution.choices).length > 0);
+
+  constructor(name: KeyName, ports: MergePorts) {
+    this.name = name;
+    this.#ports = ports;
+    this.#draft = new MergeDraft(ports.storage, ports.team, name);
+    this.#unsubscribe = ports.onEvent((event) => this.#onEvent(event));
+  }
+
+  close(): void {
+    this.#unsubscribe();
+  }
+
+  async load(): Promise<void> {
+    this.phase = 'loading';
+    this.error = null;
+    try {
+      this.#show(await this.#fetch());
+    } catch (error) {
+      this.phase = 'failed';
+      this.error = messageOf(error);
+    }
+  }
+
+  /** Switches to the newer versions, keeping the choices for decisions that did not change. */
+  loadNewer(): void {
+    const { newer, model, resolution } = this;
+    if (newer === null || model === null || this.phase !== 'merging') return;
+    this.#show(newer);
+    if (this.model === null || newer.siblings.length < 2) return;
+    this.resolution = carryOver(model, this.model, resolution);
+    this.draftRestored = false;
+    this.#storeDraft();
+    this.focused = this.#firstOpen();
+  }
+
+  choose(id: string, choice: Choice): void {
+    this.#act({ type: 'choose', id, choice });
+  }
+
+  /** Chooses one version for every decision. `number` is the displayed number; 0 is the base. */
+  takeAll(number: number): void {
+    if (this.model !== null) this.#act({ type: 'choose-all', choices: choicesForColumn(this.model, number - 1) });
+  }
+
+  /** Resets a decision to its automatic result, or to undecided. */
+  clear(id: string): void {
+    this.#act({ type: 'clear', id });
+  }
+
+  /** Resets every decision that has an automatic result. Other choices stay. */
+  resetToAutomatic(): void {
+    const safe = this.model?.decisions.filter(({ verdict }) => verdict.state === 'auto') ?? [];
+    this.#act({ type: 'clear-all', ids: safe.map(({ id }) => id) });
+  }
+
+  /** Clears all choices, as one undoable step. */
+  startOver(): void {
+    this.#act({ type: 'clear-all', ids: Object.keys(this.resolution.choices) });
+    this.draftRestored = false;
+  }
+
+  switchLayout(): void {
+    this.#layout = this.layout === 'columns' ? 'variants' : 'columns';
+  }
+
+  undoChoice(): void {
+    this.#act({ type: 'undo' });
+  }
+
+  cellOf(decision: Decision): Cell | undefined {
+    const made = this.#dotOrderedById.get(decision.id);
+    return this.#dotOrdered === null || made === undefined
+      ? undefined
+      : chosenCell(this.#dotOrdered, made, this.resolution.choices);
+  }
+
+  choiceOf(decision: Decision): Choice | undefined {
+    return this.resolution.choices[decision.id];
+  }
+
+  markOf(decision: Decision): DecisionState {
+    const choice = this.choiceOf(decision);
+    if (choice === undefined) return decision.verdict.state === 'auto' ? 'auto' : 'open';
+    return choice.take === 'all' || this.cellOf(decision) !== undefined ? 'chosen' : 'invalid';
+  }
+
+  async save(): Promise<void> {
+    const { outcome, read } = this;
+    if (!this.canSave || read === null || outcome?.ready !== true) return;
+    this.phase = 'saving';
+    this.error = null;
+    try {
+      const saved = await savePlan(this.#ports.api, this.name, read.context, outcome.plan);
+      this.#undo = undoOf(this.name, read, saved);
+      this.saved = saved;
+      this.#draft.drop();
+      this.phase = 'saved';
+    } catch (error) {
+      this.error = messageOf(error);
+      this.phase = 'merging';
+    }
+  }
+
+  /** Restores the replaced siblings. After a failure, calling again resumes at the failed step. */
+  async undoSave(): Promise<void> {
+    if (this.#undo === null || this.phase !== 'saved') return;
+    this.phase = 'undoing';
+    this.error = null;
+    // The first write recreates the conflict. Store the draft first, so that it survives if this window closes.
+    this.#storeDraft();
+    try {
+      while (!isUndone(this.#undo)) this.#undo = await undoStep(this.#ports.api, this.#undo);
+      this.#undo = null;
+      this.saved = null;
+    } catch (error) {
+      this.error = messageOf(error);
+      this.phase = 'saved';
+      return;
+    }
+    await this.load();
+  }
+
+  #show(read: ReadResult): void {
+    this.#shownAuthors = this.model?.columns.flatMap(({ authors }) => authors.map(({ memberId }) => memberId)) ?? [];
+    this.read = read;
+    this.newer = null;
+    this.isNewerDismissed = false;
+    this.saved = null;
+    this.phase = read.siblings.length > 1 ? 'merging' : 'calm';
+    this.#restoreDraft(read);
+    this.focused = this.#firstOpen();
+  }
+
+  /** The decision to focus: the first open one, or else the first manual one, which the user may want to revise. */
+  #firstOpen(): string | null {
+    const open = this.outcome?.ready === false ? this.outcome.open[0] : undefined;
+    const decisions = this.model?.decisions ?? [];
+    return open ?? (decisions.find(({ verdict }) => verdict.state === 'choose') ?? decisions[0])?.id ?? null;
+  }
+
+  #act(action: Action): void {
+    if (this.phase !== 'merging') return;
+    this.resolution = reduce(this.resolution, action);
+    this.#storeDraft();
+  }
+
+  async #fetch(): Promise<ReadResult> {
+    const { api } = this.#ports;
+    try {
+      return await api.get(this.name);
+    } catch (error) {
+      if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+      return api.get({ ...this.name, r: 'one' });
+    }
+  }
+
+  #onEvent(event: ApiEvent): void {
+    if (!isChange(event)) return;
+    if (event.bucket !== this.name.bucket || event.key !== this.name.key) return;
+    if (this.phase === 'merging' && event.context !== this.read?.context) void this.#checkForNewer();
+    if (this.phase === 'calm') void this.load();
+  }
+
+  /** A failed read is ignored: the next event or the save will reveal a newer version. */
+  async #checkForNewer(): Promise<void> {
+    const shown = this.read;
+    const read = await this.#fetch().catch(() => null);
+    if (read === null || this.read !== shown || this.phase !== 'merging' || shown === null) return;
+    if (dotsOf(read) === dotsOf(shown)) return;
+    if (this.newer !== null && dotsOf(read) === dotsOf(this.newer)) return;
+    this.newer = read;
+    this.isNewerDismissed = false;
+  }
+
+  #restoreDraft(read: ReadResult): void {
+    const { model } = this;
+    const draft = model === null || this.phase === 'calm' ? undefined : this.#draft.read();
+    const restored = draft === undefined || model === null ? undefined : restore(draft, read.context, model);
+    this.resolution = restored?.resolution ?? UNTOUCHED;
+    this.draftRestored = this.touched || restored !== undefined;
+    this.draftLost = restored?.lost ?? 0;
+  }
+
+  #storeDraft(): void {
+    const { read, model, resolution } = this;
+    if (read === null || model === null) return;
+    try {
+      this.#draft.keep(read.context, model, resolution);
+    } catch {
+      this.error = t('draftStorageFull');
+    }
+  }
+}
+
+function dotsOf(read: ReadResult): string {
+  return read.siblings
+    .map(({ dot }) => dot)
+    .sort()
+    .join(' ');
+}

@@ -1,0 +1,269 @@
+/**
+ * Formats activity entries as lines, newest first. Consecutive writes by one member to one bucket share a line, so that
+ * an import does not flood the list.
+ */
+import type { ActivityEntry } from '../../../main/contract/index.ts';
+import { dateFormat } from '../../ui/date-format.ts';
+import { visible, visibleKey } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
+
+export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
+
+export const TOPICS: readonly Topic[] = ['writes', 'conflicts', 'members', 'copies', 'trouble'];
+
+export interface KeyLink {
+  readonly bucket: string;
+  readonly key: string;
+  /** Opens the merge view instead of the editor. */
+  readonly merges: boolean;
+}
+
+export interface Line {
+  /** The id of the line's oldest entry, which is stable as the line grows. */
+  readonly id: number;
+  readonly kind: ActivityEntry['kind'];
+  readonly topic: Topic;
+  /** Time of the newest entry, in ISO 8601. */
+  readonly at: string;
+  readonly words: string;
+  /** Secondary text, or an empty string. */
+  readonly detail: string;
+  readonly keys: readonly KeyLink[];
+}
+
+export interface Names {
+  /** The name of a device. */
+  readonly nameOf: (member: string) => string;
+  /** The author's name and device. */
+  readonly writerOf: (member: string) => string;
+  readonly self: string;
+}
+
+/** Writes further apart than this get separate lines. */
+const TOGETHER_MS = 10 * 60_000;
+/** A write that arrives this long after it was made is shown as delayed. */
+const LATE_MS = 10 * 60_000;
+
+const TOPIC_OF: Readonly<Record<ActivityEntry['kind'], Topic>> = {
+  put: 'writes',
+  delete: 'writes',
+  conflict: 'conflicts',
+  resolved: 'conflicts',
+  away: 'members',
+  back: 'members',
+  status: 'members',
+  hints: 'copies',
+  repair: 'copies',
+  transfer: 'copies',
+  dropped: 'copies',
+  damaged: 'trouble',
+  mended: 'copies',
+  reaped: 'copies',
+  trouble: 'trouble',
+};
+
+/** Merges new and updated entries into the known ones. Returns the newest `max`. */
+export function joinEntries(
+  known: readonly ActivityEntry[],
+  news: readonly ActivityEntry[],
+  max: number,
+): readonly ActivityEntry[] {
+  const renewed = new Set(news.map(({ id }) => id));
+  return [...news, ...known.filter(({ id }) => !renewed.has(id))].sort((a, b) => b.revision - a.revision).slice(0, max);
+}
+
+/**
+ * @param entries Newest first.
+ * @param sought Search terms, all of which must match.
+ */
+export function linesOf(
+  entries: readonly ActivityEntry[],
+  names: Names,
+  topics: ReadonlySet<Topic>,
+  sought = '',
+): readonly Line[] {
+  const words = sought.toLowerCase().split(/\s+/).filter(Boolean);
+  return bundles(unsettled(entries).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
+    .map((bundle) => lineOf(bundle, names))
+    .filter((line) => {
+      const text =
+        `${line.words} ${line.detail} ${line.keys.map(({ bucket, key }) => `${bucket}/${key}`).join(' ')}`.toLowerCase();
+      return words.every((word) => text.includes(word));
+    });
+}
+
+/** Counts the distinct records that were merged automatically. */
+export function countAutoMerged(entries: readonly ActivityEntry[]): number {
+  return new Set(entries.flatMap((entry) => (isMerged(entry) ? [nameOf(entry)] : []))).size;
+}
+
+/** Omits conflicts that were later merged automatically. */
+function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
+  const settled = new Set<string>();
+  return entries.filter((entry) => {
+    if (isMerged(entry)) settled.add(nameOf(entry));
+    return entry.kind !== 'conflict' || !settled.has(nameOf(entry));
+  });
+}
+
+function nameOf({ bucket, key }: { readonly bucket: string; readonly key: string }): string {
+  return JSON.stringify([bucket, key]);
+}
+
+function isMerged(entry: ActivityEntry): entry is Write & { readonly byItself: true } {
+  return 'byItself' in entry;
+}
+
+function topicOf(entry: ActivityEntry): Topic {
+  return isMerged(entry) ? 'conflicts' : TOPIC_OF[entry.kind];
+}
+
+type Bundle = readonly [ActivityEntry, ...ActivityEntry[]];
+
+function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
+  const found: [ActivityEntry, ...ActivityEntry[]][] = [];
+  for (const entry of entries) {
+    // Auto-merges are interleaved with other events, so look further back for their line.
+    const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : found.at(-1);
+    const before = last?.at(-1);
+    if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);
+    else found.push([entry]);
+  }
+  return found;
+}
+
+function belong(later: ActivityEntry, earlier: ActivityEntry): boolean {
+  if (isMerged(later) || isMerged(earlier))
+    return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
+  if (TOPIC_OF[later.kind] !== 'writes' || later.kind !== earlier.kind || !('by' in later) || !('by' in earlier))
+    return false;
+  const isSameHand = later.bucket === earlier.bucket && later.by === earlier.by && isLate(later) === isLate(earlier);
+  return isSameHand && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
+}
+
+function isLate(entry: ActivityEntry): boolean {
+  return 'writtenAt' in entry && Date.parse(entry.at) - Date.parse(entry.writtenAt) > LATE_MS;
+}
+
+function lineOf(bundle: Bundle, names: Names): Line {
+  const [latest] = bundle;
+  const oldest = bundle.at(-1) ?? latest;
+  const { kind, at } = latest;
+  const keys = [
+    ...new Map(
+      bundle.flatMap((entry) =>
+        'key' in entry
+          ? [[nameOf(entry), { bucket: entry.bucket, key: entry.key, merges: entry.kind === 'conflict' }] as const]
+          : [],
+      ),
+    ).values(),
+  ];
+  return {
+    id: oldest.id,
+    kind: isMerged(latest) ? 'resolved' : kind,
+    topic: topicOf(latest),
+    at,
+    keys,
+    ...textOf(bundle, names),
+  };
+}
+
+type LineText = Pick<Line, 'words' | 'detail'>;
+
+function textOf(bundle: Bundle, names: Names): LineText {
+  const [entry] = bundle;
+  const name = 'member' in entry ? memberName(entry.member, names) : '';
+  switch (entry.kind) {
+    case 'put':
+    case 'delete':
+    case 'conflict':
+    case 'resolved':
+      return writeText(entry, bundle, names);
+    case 'away':
+      return { words: repeated(t('wentOffline', { name }), entry.count), detail: t('wentOfflineDetail') };
+    case 'back':
+      return { words: repeated(t('cameBack', { name }), entry.count), detail: '' };
+    case 'status': {
+      const { status } = entry;
+      const isGone = status === 'left' || status === 'removed';
+      return { words: t('status', { name, status }), detail: isGone ? '' : t('statusDetail', { status }) };
+    }
+    case 'trouble':
+      return { words: repeated(t('diskError'), entry.count), detail: entry.message };
+    case 'hints':
+    case 'repair':
+    case 'transfer':
+    case 'dropped':
+    case 'damaged':
+    case 'mended':
+    case 'reaped': {
+      const values = { name, count: entry.keys, records: t('records', { count: entry.keys }) };
+      return { words: t(entry.kind, values), detail: t(`${entry.kind}Detail`, values) };
+    }
+  }
+}
+
+type Write = Extract<ActivityEntry, { readonly by: string }>;
+
+function writeText(entry: Write, bundle: Bundle, names: Names): LineText {
+  const { kind, by } = entry;
+  const key = visibleKey(entry.bucket, entry.key);
+  if (isMerged(entry))
+    return { words: t('autoMerged', { key, count: countAutoMerged(bundle) }), detail: t('autoMergedDetail') };
+  const count = new Set(bundle.flatMap((part) => ('key' in part ? [part.key] : []))).size;
+  const what = count === 1 ? key : t('recordsIn', { count, folder: visible(entry.bucket) });
+  const name = writerName(by, names);
+  if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { name }) };
+  if (kind !== 'resolved' && isLate(entry))
+    return { words: t('arrived', { kind, what, name }), detail: t('arrivedDetail') };
+  const saves = bundle.reduce((sum, part) => sum + part.count, 0);
+  return {
+    words: by === names.self ? t('youChanged', { kind, what }) : t('otherChanged', { kind, what, name }),
+    detail: kind !== 'resolved' && saves > count ? t('saves', { count: saves }) : '',
+  };
+}
+
+function memberName(member: string, { nameOf, self }: Names): string {
+  return member === self ? t('thisDevice') : nameOf(member);
+}
+
+function writerName(member: string, { writerOf, self }: Names): string {
+  if (member === self) return t('thisDevice');
+  return member === '' ? t('somebody') : writerOf(member);
+}
+
+function repeated(event: string, count: number): string {
+  return count > 1 ? t('repeated', { event, count }) : event;
+}
+
+/** Groups lines by day: "Today", "Yesterday", "Monday 23 November". */
+export function daysOf(
+  lines: readonly Line[],
+  nowMs: number,
+): readonly { readonly day: string; readonly lines: readonly Line[] }[] {
+  const days = new Map<string, Line[]>();
+  for (const line of lines) {
+    const day = dayLabel(new Date(line.at), new Date(nowMs));
+    const known = days.get(day);
+    if (known === undefined) days.set(day, [line]);
+    else known.push(line);
+  }
+  return [...days].map(([day, of]) => ({ day, lines: of }));
+}
+
+const LONG_DAY = { weekday: 'long', day: 'numeric', month: 'long' } as const;
+
+function dayLabel(date: Date, now: Date): string {
+  const yesterday = new Date(now);
+  yesterday.setDate(now.getDate() - 1);
+  if (date.toDateString() === now.toDateString()) return t('today');
+  return date.toDateString() === yesterday.toDateString() ? t('yesterday') : dateFormat(LONG_DAY).format(date);
+}
+
+/** Exports the entries as JSON Lines, oldest first. */
+export function toJsonLines(entries: readonly ActivityEntry[]): string {
+  return [...entries]
+    .reverse()
+    .map((entry) => `${JSON.stringify(entry)}\n`)
+    .join('');
+}

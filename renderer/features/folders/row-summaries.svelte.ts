@@ -1,0 +1,79 @@
+/**
+ * The one-line summaries of a list. Summaries of visible rows are fetched in batches, and cached until the record
+ * changes.
+ */
+import { SvelteMap } from 'svelte/reactivity';
+import type { Api, KeyRow, Summary } from '../../../main/contract/index.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { isEnglish, translate } from '../../../main/shared/i18n/translator.ts';
+
+/** Rows appear one at a time, so their requests are batched for this long. */
+const GATHER_MS = 40;
+/** The maximum number of keys per request. */
+const AT_ONCE_MAX = 64;
+const KEPT_MAX = 2_000;
+
+type Row = Pick<KeyRow, 'key' | 'writtenAt'>;
+
+export class RowSummaries {
+  readonly #bucket: string;
+  readonly #api: Pick<Api, 'summaries'>;
+  readonly #lines = new SvelteMap<string, Summary>();
+  readonly #wanted = new Map<string, Row>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(api: Pick<Api, 'summaries'>, bucket: string) {
+    this.#api = api;
+    this.#bucket = bucket;
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#wanted.clear();
+  }
+
+  /** Returns `undefined` until the summary is loaded. */
+  of(row: Row): string | undefined {
+    const summary = this.#lines.get(idOf(row));
+    if (summary?.parts === undefined || isEnglish()) return summary?.line;
+    return visible(summary.parts.map((part) => (typeof part === 'string' ? part : translate(part))).join(' · '));
+  }
+
+  /** Returns false until the summary is loaded. */
+  isChecklist(row: Row): boolean {
+    return this.#lines.get(idOf(row))?.isChecklist === true;
+  }
+
+  /** Requests the summary of a visible row. The returned function withdraws the request. */
+  watch(row: Row): () => void {
+    const id = idOf(row);
+    if (this.#lines.has(id)) return () => undefined;
+    this.#wanted.set(id, row);
+    this.#timer ??= setTimeout(() => void this.#fetch(), GATHER_MS);
+    return () => void this.#wanted.delete(id);
+  }
+
+  async #fetch(): Promise<void> {
+    this.#timer = undefined;
+    const asked = [...this.#wanted].slice(0, AT_ONCE_MAX);
+    for (const [id] of asked) this.#wanted.delete(id);
+    if (this.#wanted.size > 0) this.#timer = setTimeout(() => void this.#fetch(), GATHER_MS);
+    if (asked.length === 0) return;
+    const keys = asked.map(([, { key }]) => key);
+    const found = await this.#api.summaries({ bucket: this.#bucket, keys }).catch(() => ({ summaries: [] }));
+    const lines = new Map(found.summaries.map((summary) => [summary.key, summary]));
+    for (const [id, { key }] of asked) this.#keep(id, lines.get(key));
+  }
+
+  #keep(id: string, summary: Summary | undefined): void {
+    if (summary === undefined) return;
+    const tooMany = Math.max(0, this.#lines.size - KEPT_MAX + 1);
+    for (const old of [...this.#lines.keys()].slice(0, tooMany)) this.#lines.delete(old);
+    this.#lines.set(id, { ...summary, line: visible(summary.line) });
+  }
+}
+
+/** Includes the write time, so that a changed record gets a new summary. */
+function idOf({ key, writtenAt }: Row): string {
+  return `${writtenAt} ${key}`;
+}

@@ -1,5 +1,0 @@
-import { Facet } from '@codemirror/state';
-import type { Place } from '../../../main/shared/links/relink.ts';
-
-/** Finds the ranges of a text that are hidden from the reader, such as picture addresses. "Replace all" skips them. */
-export const unseenPlaces = Facet.define<(text: string) => readonly Place[]>();

@@ -1,0 +1,91 @@
+/** Saves the fields of a table's records with the member's `patch` call. */
+import type { Api, PatchResult } from '../../../../main/contract/index.ts';
+import { withField } from '../../../../main/shared/fields/record.ts';
+import { rowOf, type TableRow } from '../rows.ts';
+
+export interface FieldChange {
+  /** The record as the user saw it. */
+  readonly seen: TableRow;
+  readonly column: string;
+  /** The new value as JSON. `undefined` removes the field. */
+  readonly written: string | undefined;
+  /** The user typed the value into this cell, so it is saved even if that creates a conflict. */
+  readonly isTyped?: boolean;
+  /** Input in the cell's editor that does not parse yet. It goes into the draft only. */
+  readonly typed?: string;
+}
+
+/** A conditional change of a field. Values are JSON; `undefined` means that the field is absent. */
+export interface FieldSwap {
+  readonly column: string;
+  /** The field must have one of these values. */
+  readonly from: readonly (string | undefined)[];
+  readonly to: string | undefined;
+}
+
+/** A saved record, and the columns that have their requested value. */
+export interface Saved {
+  readonly row: TableRow;
+  readonly columns: readonly string[];
+}
+
+export type FieldPorts = Pick<Api, 'patch'>;
+
+/**
+ * Keeps concurrent changes of other fields. A concurrent change of the same field survives as a sibling.
+ * @param earlier The result of the user's previous write, if it was still running when they saw the record.
+ */
+export async function saveField(
+  { patch }: FieldPorts,
+  bucket: string,
+  { seen, column, written }: FieldChange,
+  earlier?: TableRow,
+): Promise<Saved> {
+  const before = writtenIn(seen, column);
+  // The earlier write may have picked up a teammate's change of this field, which the user has not seen.
+  const known = earlier !== undefined && writtenIn(earlier, column) === before ? earlier : seen;
+  const result = await patch({
+    bucket,
+    key: seen.key,
+    fields: [{ field: column, to: written ?? null, ifOneOf: [before ?? null] }],
+    seen: { text: known.text ?? '{}', context: known.context },
+  });
+  return { row: rowAfter(seen.key, result) ?? known, columns: result.applied };
+}
+
+/**
+ * Applies the swaps in one write, because a record's history holds a limited number of versions.
+ * @returns `undefined` if others have changed all the fields.
+ */
+export async function swapFields(
+  { patch }: FieldPorts,
+  bucket: string,
+  key: string,
+  swaps: readonly FieldSwap[],
+): Promise<Saved | undefined> {
+  const fields = swaps.map(({ column, from, to }) => ({
+    field: column,
+    to: to ?? null,
+    ifOneOf: [...from, to].map((value) => value ?? null),
+  }));
+  const result = await patch({ bucket, key, fields });
+  const row = rowAfter(key, result);
+  return row === undefined || result.applied.length === 0 ? undefined : { row, columns: result.applied };
+}
+
+function rowAfter(key: string, { text, context, write }: PatchResult): TableRow | undefined {
+  return text === null ? undefined : rowOf({ key, text, context, siblings: write?.siblings ?? 1 });
+}
+
+/** Returns the row with the given fields changed. @param fields JSON by field name; `undefined` removes the field. */
+export function withFields(row: TableRow, fields: ReadonlyMap<string, string | undefined>): TableRow {
+  const changes = [...fields].filter(([name, written]) => writtenIn(row, name) !== written);
+  if (changes.length === 0) return row;
+  const text = changes.reduce((source, [name, written]) => withField(source, name, written), row.text ?? '{}');
+  return rowOf({ key: row.key, text, context: row.context, siblings: 1 }) ?? row;
+}
+
+/** A field's value as JSON. */
+export function writtenIn({ fields }: TableRow, column: string): string | undefined {
+  return fields.get(column)?.written;
+}

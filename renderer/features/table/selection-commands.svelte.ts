@@ -1,0 +1,228 @@
+/** The commands for a table's selected records and cells, and the notices that report their results. */
+import type { RecordField } from '../../../main/shared/fields/record.ts';
+import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-cells.ts';
+import { editorText } from './cell-edit.ts';
+import { sumOf } from './columns.ts';
+import { planChanges, type CellTarget } from './bulk-edit.ts';
+import { clipboardText, pasteConverter } from './pasted-values.ts';
+import { NAME_COLUMN, type TableRow } from './rows.ts';
+import type { App } from '../../context/app.svelte.ts';
+import type { StepNotice } from './saving/cell-editing.svelte.ts';
+import type { Deletion } from '../history/deletion.svelte.ts';
+import { addRecords, CreatedRecords, type NewRecordPorts } from './saving/new-record.ts';
+import { notify } from '../../ui/notices.ts';
+import { readKey } from '../../../main/shared/reads.ts';
+import type { TableSession } from './saving/table-session.svelte.ts';
+import { t } from './messages.ts';
+
+/** A bulk edit that awaits confirmation. */
+interface PendingEdit {
+  readonly rows: readonly TableRow[];
+  readonly pasted: readonly CellTarget[] | null;
+  readonly beyond: number;
+}
+
+export class SelectionCommands {
+  readonly #app: App;
+  readonly #session: TableSession;
+  readonly #deletion: Deletion;
+  /** Returns the focus to the grid. */
+  readonly #focus: () => void;
+  pendingEdit = $state.raw<PendingEdit | null>(null);
+  readonly count = $derived.by(() => this.#session.selection.area.bottom - this.#session.selection.area.top + 1);
+  /** The sum of the selected numbers. */
+  readonly sum = $derived.by(() => {
+    const { table, selection } = this.#session;
+    return this.count > 1 ? sumOf(this.rows, table.columns.slice(selection.area.left, selection.area.right + 1)) : null;
+  });
+
+  constructor(app: App, session: TableSession, deletion: Deletion, focus: () => void) {
+    [this.#app, this.#session, this.#deletion, this.#focus] = [app, session, deletion, focus];
+  }
+
+  get rows(): readonly TableRow[] {
+    const { table, selection } = this.#session;
+    return selection.area.top < 0 ? [] : table.shown.slice(selection.area.top, selection.area.bottom + 1);
+  }
+
+  get keys(): readonly string[] {
+    return this.rows.map(({ key }) => key);
+  }
+
+  async report(telling: Promise<StepNotice | null>): Promise<void> {
+    const told = await telling;
+    if (told === null) return;
+    const { tone, text, step } = told;
+    notify(
+      tone,
+      text,
+      step === undefined
+        ? undefined
+        : { label: t('undo'), onClick: () => void this.report(this.#session.editing.undoStep(step)) },
+    );
+  }
+
+  /** Handles the undo and redo shortcuts. Returns whether the key was one of them. */
+  handleUndoKey({ key, shiftKey }: KeyboardEvent): boolean {
+    const { editing } = this.#session;
+    const letter = key.toLowerCase();
+    if (letter === 'z' && !shiftKey) void this.report(editing.undo());
+    else if (letter === 'y' || letter === 'z') void this.report(editing.redo());
+    else return false;
+    return true;
+  }
+
+  /** Edits the active cell, or opens the record or its merge screen if the cell cannot be edited in place. */
+  edit(typed?: string): void {
+    const { editing, selection } = this.#session;
+    const begun = editing.begin(typed);
+    if (selection.row === undefined || begun === 'editing') return;
+    // Typing a character must not navigate unexpectedly, so it only shows a hint.
+    if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? 'editConflict' : 'editInRecord'));
+    else
+      this.#app.router.go({
+        screen: begun === 'in-conflict' ? 'merge' : 'keys',
+        bucket: this.#session.table.bucket,
+        key: selection.row.key,
+      });
+  }
+
+  open(): void {
+    const { table, selection } = this.#session;
+    if (selection.row !== undefined)
+      this.#app.router.go({
+        screen: selection.row.inConflict ? 'merge' : 'keys',
+        bucket: table.bucket,
+        key: selection.row.key,
+      });
+  }
+
+  /** Opens the dialog that sets one field in all selected records. */
+  change(): void {
+    this.pendingEdit = { rows: this.rows, pasted: null, beyond: 0 };
+  }
+
+  changed(told: StepNotice): void {
+    this.pendingEdit = null;
+    this.#focus();
+    void this.report(Promise.resolve(told));
+  }
+
+  /** Writes the editor's input to all selected cells. */
+  fill(): void {
+    const told = this.#session.editing.commitToAll();
+    if (told === null) return;
+    this.#focus();
+    void this.report(told);
+  }
+
+  move(): void {
+    const { keys } = this;
+    const [only = ''] = keys;
+    this.#app.moves.openDialog({
+      bucket: this.#session.table.bucket,
+      key: only,
+      isFolder: false,
+      ...(keys.length > 1 && { keys }),
+    });
+  }
+
+  /** Offers to delete the selected records. With `mayMeanCells`, it also offers to clear only their cells. */
+  delete(mayMeanCells: boolean): void {
+    const { table, selection, editing } = this.#session;
+    if (!editing.commit()) return;
+    const { bucket } = table;
+    const { top } = selection.area;
+    const { column } = selection;
+    this.#deletion.askAll(
+      this.keys.map((key) => ({ bucket, key })),
+      {
+        ...(mayMeanCells && { instead: { label: t('clearInstead'), run: () => void this.report(editing.clear()) } }),
+        // Activates the row that takes their position, unless another cell is active by then.
+        onGone: (names) =>
+          void table.refresh(names.map(({ key }) => key)).then(
+            () => selection.index < 0 && selection.set(top, column),
+            () => undefined,
+          ),
+        onDeleted: (step) => {
+          editing.add(step);
+          return () => void this.report(editing.undoStep(step));
+        },
+      },
+    );
+  }
+
+  /** Clears the selected cells, or deletes the records if the selection includes their names. */
+  clear(): void {
+    const { left, right } = this.#session.selection.area;
+    if (left === 0) this.delete(right > 0);
+    else void this.report(this.#session.editing.clear());
+  }
+
+  copy(data: DataTransfer | null): boolean {
+    const { table, selection, editing } = this.#session;
+    const { left, right } = selection.area;
+    if (data === null || selection.area.top < 0 || editing.typed !== null) return false;
+    const columns = table.columns.slice(left, right + 1);
+    const cells = (valueOf: (field: RecordField | undefined) => string): string =>
+      writeBlock(
+        this.rows.map((row) =>
+          columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name)))),
+        ),
+      );
+    data.setData('text/plain', cells(clipboardText));
+    data.setData(OWN_CELLS, cells(editorText));
+    return true;
+  }
+
+  cut(data: DataTransfer | null): boolean {
+    if (!this.copy(data)) return false;
+    void this.report(this.#session.editing.clear());
+    return true;
+  }
+
+  /**
+   * Pastes at once if every cell fits, as a spreadsheet does. Otherwise a block gets a preview, and a single value
+   * opens the cell editor.
+   */
+  paste(data: DataTransfer | null): boolean {
+    const { selection, editing } = this.#session;
+    const block = blockIn(data) ?? [];
+    const [first = []] = block;
+    const [only] = first;
+    if (selection.area.top < 0 || only === undefined || editing.typed !== null) return false;
+    // A block that is pasted on the name column is a table of its own, so the grid does not handle it.
+    if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
+    const { aims, beyond } = editing.pasted(block, pasteConverter(data, block));
+    const plan = planChanges(aims);
+    if (plan.fault === null && plan.leftOut === 0 && beyond === 0) void this.report(editing.changeMany(plan));
+    else if (selection.isRange || block.length > 1 || first.length > 1)
+      this.pendingEdit = { rows: [], pasted: aims, beyond };
+    else if (selection.column > 0) this.edit(only);
+    return true;
+  }
+
+  /** Creates one record per row of `block`. Returns the first new row that is displayed, or the first error. */
+  async add(
+    block: readonly (readonly string[])[],
+  ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
+    const { table, editing, saving } = this.#session;
+    const { client } = this.#app;
+    const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
+    const { rows, errors } = await addRecords(ports, table, block);
+    const [fault = null] = errors;
+    const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
+    if (first === undefined) return { first, fault };
+    const step = new CreatedRecords({ ...ports, client }, table, rows);
+    editing.add(step);
+    if (block.length > 1)
+      notify(
+        fault === null ? 'success' : 'info',
+        fault === null
+          ? t('recordsAdded', { count: rows.length })
+          : t('recordsPartlyAdded', { count: rows.length, failed: errors.length, reason: fault }),
+        { label: t('undo'), onClick: () => void this.report(editing.undoStep(step)) },
+      );
+    return { first, fault: null };
+  }
+}

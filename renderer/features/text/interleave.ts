@@ -1,0 +1,96 @@
+/**
+ * Interleaves the edits of two people who type in the same line or form field and see each other's typing. In a note,
+ * both see all characters in the line, so all are kept. In a form, the other value is shown beside the field, and
+ * mixing characters could invent a value:
+ *
+ *     KD-55         KD-551, KD-553          conflict: nobody wrote KD-5513
+ *     a sentence    changed at both ends    both changes are kept
+ */
+import type { TypedSplice } from '../../../main/contract/index.ts';
+import { isProse } from '../../../main/shared/merge/auto-merge.ts';
+import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
+import { modelOf, textOf } from '../../../main/shared/merge/merge-model.ts';
+import { columnOf } from '../../../main/shared/merge/versions.ts';
+import { mergeText, type Sides } from './merge-text.ts';
+import { rebase } from './rebase.ts';
+import { applySplices, typedSplices } from './unsaved.ts';
+
+/** A shorter text may be a name, an address or an amount. */
+const SENTENCE_WORDS_MIN = 5;
+
+/**
+ * @param isFirst Whether their insertion comes first when both insert at the same offset.
+ * @returns `undefined` for a conflict.
+ */
+export function interleave(
+  { common, mine, theirs, contentType }: Sides,
+  isJson: boolean,
+  isFirst: boolean,
+): string | undefined {
+  if (isJson) return interleaveJson(common, mine, theirs);
+  const isNote = isProse(contentType) && (isSentence(common) || common.trim().includes('\n'));
+  return isNote ? interleaveText(common, mine, theirs, isFirst) : undefined;
+}
+
+function interleaveText(common: string, mine: string, theirs: string, isFirst: boolean): string {
+  const own = typedSplices(common, mine);
+  // Apply identical edits once: if both change 10 to 9, the result is not 99.
+  const others = typedSplices(common, theirs).filter(
+    (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
+  );
+  return applySplices(
+    mine,
+    rebase(
+      others.map((splice) => ({ ...splice, cursor: null })),
+      own,
+      isFirst,
+    ),
+  );
+}
+
+function interleaveJson(common: string, mine: string, theirs: string): string | undefined {
+  const [base, ...columns] = [common, mine, theirs].map((value) =>
+    columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'),
+  );
+  if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
+  const model = modelOf({ kind: 'json', columns, base });
+  const cells = new Map(
+    model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? interleaveCell(decision)]),
+  );
+  if (model.body.kind !== 'json' || [...cells.values()].includes(undefined)) return undefined;
+  return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
+}
+
+function interleaveCell({ base, cells: [mine, theirs] }: Decision): Cell | undefined {
+  const [before, own, other] = [base, mine, theirs].map((cell) =>
+    cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
+  );
+  if (before === undefined || own === undefined || other === undefined || !isSentence(before)) return undefined;
+  const splices = typedSplices(before, other);
+  const isApart = typedSplices(before, own).every((one) => splices.every((two) => hasWordBetween(before, one, two)));
+  return isApart ? cellOf(interleaveText(before, own, other, false)) : undefined;
+}
+
+function isSentence(text: string): boolean {
+  return text.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length >= SENTENCE_WORDS_MIN;
+}
+
+/** Adjacent words may form a unit, such as a name, so an unchanged word must separate the two edits. */
+function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boolean {
+  const [first, second] = one.from <= two.from ? [one, two] : [two, one];
+  const [, ...rest] = text.slice(first.to, second.from).split(/\s+/);
+  return rest.slice(0, -1).some((word) => /[\p{L}\p{N}]/u.test(word));
+}
+
+/**
+ * Whether remote and local unsaved edits would conflict if saved concurrently, but can be interleaved if saved in turn.
+ */
+export function needsTurns(
+  { common, mine, contentType }: Omit<Sides, 'theirs'>,
+  splices: readonly TypedSplice[],
+  isJson: boolean,
+): boolean {
+  if (splices.length === 0) return false;
+  const sides = { common, mine, theirs: applySplices(common, splices), contentType };
+  return mergeText(sides) === undefined && interleave(sides, isJson, true) !== undefined;
+}

@@ -1,0 +1,32 @@
+/** Merges a remote save into the local text, by the same rules as the members' automatic merge. */
+import { autoMerge } from '../../../main/shared/merge/auto-merge.ts';
+import type { Version } from '../../../main/shared/merge/versions.ts';
+
+export interface Sides {
+  /** The common base. */
+  readonly common: string;
+  readonly mine: string;
+  readonly theirs: string;
+  /** Determines whether the merge compares fields or lines. */
+  readonly contentType: string;
+}
+
+/** Returns `undefined` if both sides changed the same line or field differently. */
+export function mergeText({ common, mine, theirs, contentType }: Sides): string | undefined {
+  if (mine === common || mine === theirs) return theirs;
+  if (theirs === common) return mine;
+  const [base, ...sides] = [common, theirs, mine].map((value, at): Version => ({
+    value,
+    contentType,
+    encoding: 'utf8',
+    deleted: false,
+    dot: `side:${at}`,
+  }));
+  return autoMerge(sides, base)?.value;
+}
+
+/** Three-way merge of a single value. Returns `undefined` if both sides changed it differently. */
+export function mergeValue(common: string, mine: string, theirs: string): string | undefined {
+  if (mine === common || mine === theirs) return theirs;
+  return theirs === common ? mine : undefined;
+}

@@ -1,0 +1,221 @@
+/**
+ * A text with an undo history that covers only the user's own edits.
+ *
+ * External text enters through `opened` and `received` and adds no step. If others have edited the text since a step,
+ * undoing that step is a three-way merge:
+ *
+ *      start of the step ──changes──▶ end of the step        common    mine
+ *            ▲
+ *            │ apart
+ *       current text ───────────────▶ text after undo        theirs    merged
+ *
+ * Undo therefore never produces a value that nobody wrote. A step that conflicts with remote edits is dropped.
+ */
+import {
+  apply,
+  changesOf,
+  endOf,
+  invert,
+  isNoChange,
+  compose,
+  replacement,
+  type Changes,
+} from '../../../main/shared/merge/changes.ts';
+import { mergeText, type Sides } from './merge-text.ts';
+
+/** An undo step in `past`, or a redo step in `future`. */
+interface Step {
+  /** Names the edited part. Consecutive typing in the same part extends the step. */
+  readonly what: string;
+  /** The changes from the current text, or from the end of the step applied before this one, to this step's start. */
+  readonly apart: Changes;
+  readonly changes: Changes;
+  /** The changes from this step's start to the text that was last saved while the step was still growing. */
+  readonly saved?: Changes;
+}
+
+export interface UndoHistory {
+  readonly text: string;
+  /** Determines how steps are merged with remote edits. */
+  readonly contentType: string;
+  /** The undo stack. */
+  readonly past: readonly Step[];
+  /** The redo stack. */
+  readonly future: readonly Step[];
+}
+
+export interface UndoResult {
+  readonly edits: UndoHistory;
+  /** The offset of the change. */
+  readonly at: number;
+}
+
+/** A remote text and its common base with the local text. */
+export type RemoteChange = Omit<Sides, 'mine'>;
+
+const STEPS_MAX = 500;
+/** Limit on the characters that all steps together delete and insert. */
+const CHARACTERS_MAX = 4_000_000;
+/** Limit per operation, because merging a long list takes about 50 ms. */
+const MERGES_MAX = 10;
+
+export function opened(text: string): UndoHistory {
+  return { text, contentType: '', past: [], future: [] };
+}
+
+/** With `goesOn`, the edit extends the last step if that step has the same `what`. */
+export function edited(edits: UndoHistory, changes: Changes, what: string, goesOn: boolean): UndoHistory {
+  if (isNoChange(changes)) return edits;
+  const { past, future } = edits;
+  const text = apply(edits.text, changes);
+  const last = past.at(-1);
+  const isSame = goesOn && future.length === 0 && last?.what === what && isNoChange(last.apart);
+  const back = invert(changes);
+  const step = isSame
+    ? {
+        ...last,
+        apart: changesOf(text, []),
+        changes: compose(back, last.changes),
+        ...(last.saved && { saved: compose(back, last.saved) }),
+      }
+    : stepFrom(text, what, back);
+  return { ...edits, text, past: bounded([...(isSame ? past.slice(0, -1) : past), step]), future: [] };
+}
+
+/** Records that the current text is being saved. */
+export function withSavePoint(edits: UndoHistory): UndoHistory {
+  const last = edits.past.at(-1);
+  return last === undefined || !isNoChange(last.apart)
+    ? edits
+    : { ...edits, past: [...edits.past.slice(0, -1), { ...last, saved: last.apart }] };
+}
+
+export function undone(edits: UndoHistory): UndoResult | undefined {
+  const turned = popStep(edits, edits.past, edits.future);
+  return turned && { edits: { ...edits, text: turned.text, past: turned.ahead, future: turned.behind }, at: turned.at };
+}
+
+export function redone(edits: UndoHistory): UndoResult | undefined {
+  const turned = popStep(edits, edits.future, edits.past);
+  return turned && { edits: { ...edits, text: turned.text, past: turned.behind, future: turned.ahead }, at: turned.at };
+}
+
+/**
+ * Rebases the history onto a remote change. Where the history passes through the common base, the remote text replaces
+ * the base. Undoing all unsaved edits then yields the remote text, and an edit that both sides made is no longer a
+ * step.
+ * @param joined The merged text.
+ */
+export function received({ text, past, future }: UndoHistory, news: RemoteChange, joined: string): UndoHistory {
+  const { contentType } = news;
+  const [back, forth] = [past, future].map((steps) =>
+    dropDeadSteps(joined, rebaseSteps(news, text, steps, joined), contentType),
+  );
+  return { text: joined, contentType, past: back ?? [], future: forth ?? [] };
+}
+
+function popStep({ text, contentType }: UndoHistory, ahead: readonly Step[], behind: readonly Step[]) {
+  const step = ahead.at(-1);
+  const after = step && applyStep(text, step, contentType);
+  if (step === undefined || after === undefined) return undefined;
+  const isExact = isNoChange(step.apart);
+  const changes = isExact ? step.changes : replacement(text, after);
+  const rest = isExact
+    ? ahead.slice(0, -1)
+    : withGap(ahead.slice(0, -1), compose(invert(changes), compose(step.apart, step.changes)));
+  return {
+    text: after,
+    ahead: dropDeadSteps(after, rest, contentType),
+    behind: [...behind, stepFrom(after, step.what, invert(changes))],
+    at: endOf(changes),
+  };
+}
+
+/** The text after applying a step, or `undefined` if the step conflicts with remote edits. */
+function applyStep(text: string, { apart, changes }: Step, contentType: string): string | undefined {
+  const common = apply(text, apart);
+  return mergeText({ common, mine: apply(common, changes), theirs: text, contentType });
+}
+
+/** Drops steps from the top of the stack that conflict or no longer change anything. */
+function dropDeadSteps(text: string, steps: readonly Step[], contentType: string): readonly Step[] {
+  let left = steps;
+  for (let merges = 0; merges < MERGES_MAX; merges += 1) {
+    const next = left.at(-1);
+    if (next === undefined || isNoChange(next.apart)) return left;
+    const after = applyStep(text, next, contentType);
+    if (after !== undefined && after !== text) return left;
+    left = withGap(left.slice(0, -1), compose(next.apart, next.changes));
+  }
+  return [];
+}
+
+/** @param way The changes from the current text to the text that the steps applied to. */
+function withGap(steps: readonly Step[], way: Changes): readonly Step[] {
+  const next = steps.at(-1);
+  return next === undefined ? steps : [...steps.slice(0, -1), { ...next, apart: compose(way, next.apart) }];
+}
+
+function rebaseSteps(news: RemoteChange, text: string, steps: readonly Step[], joined: string): readonly Step[] {
+  const { common, theirs } = news;
+  const found = splitAt(common, text, steps);
+  if (found === undefined) return withGap(steps, replacement(joined, text));
+  const over: Step[] = [];
+  let end = theirs;
+  for (const [index, { what, from }] of found.unsaved.entries()) {
+    const later = found.unsaved.length - 1 - index;
+    if (later > MERGES_MAX) continue;
+    const start = later === 0 ? joined : mergeText({ ...news, mine: from });
+    if (start === undefined || start === end) continue;
+    over.push(stepFrom(start, what, replacement(start, end)));
+    end = start;
+  }
+  return [...withGap(found.rest, replacement(theirs, common)), ...over];
+}
+
+interface SplitSteps {
+  /** The steps that apply from the common base onward. */
+  readonly rest: readonly Step[];
+  /** The steps between the common base and the current text, oldest first, each with its starting text. */
+  readonly unsaved: readonly { readonly what: string; readonly from: string }[];
+}
+
+/**
+ * Splits the steps at the common base. If they pass through it several times, the deepest occurrence counts, because
+ * the steps in between cancel out.
+ */
+function splitAt(common: string, text: string, steps: readonly Step[]): SplitSteps | undefined {
+  let [at, rest, unsaved] = [text, steps, [] as SplitSteps['unsaved']];
+  let found: SplitSteps | undefined;
+  for (;;) {
+    if (at === common) found = { rest, unsaved };
+    const step = rest.at(-1);
+    if (step === undefined || !isNoChange(step.apart)) return found;
+    const end = apply(at, step.changes);
+    [rest, unsaved] = [rest.slice(0, -1), [{ what: step.what, from: at }, ...unsaved]];
+    if (step.saved !== undefined && apply(at, step.saved) === common) {
+      found = { rest: [...rest, stepFrom(common, step.what, replacement(common, end))], unsaved };
+    }
+    at = end;
+  }
+}
+
+function stepFrom(text: string, what: string, changes: Changes): Step {
+  return { what, apart: changesOf(text, []), changes };
+}
+
+/** Enforces the limits by joining the two oldest steps, or by dropping the oldest if a remote edit separates them. */
+function bounded(past: readonly Step[]): readonly Step[] {
+  const [first, second, ...rest] = past;
+  if (first === undefined || second === undefined) return past;
+  const characters = past.reduce((sum, { apart, changes }) => sum + sizeOf(apart) + sizeOf(changes), 0);
+  if (past.length <= STEPS_MAX && characters <= CHARACTERS_MAX) return past;
+  return bounded([
+    isNoChange(first.apart) ? { ...second, changes: compose(second.changes, first.changes) } : second,
+    ...rest,
+  ]);
+}
+
+function sizeOf(changes: Changes): number {
+  return changes.reduce((sum, part) => sum + (part.do === 'keep' ? 0 : part.text.length), 0);
+}

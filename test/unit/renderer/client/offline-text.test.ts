@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { notComparedText, failedLineText, exportGapsText } from '../../../../renderer/client/offline-text.ts';
+
+const nameOf = (member: string): string => ({ a: 'Attic', b: 'Barn' })[member] ?? 'a device';
+
+test('BK-102 a backup names the devices whose work it may lack', () => {
+  assert.equal(exportGapsText({}, nameOf), '');
+  assert.equal(
+    exportGapsText({ maybeStale: true, away: ['a', 'b'] }, nameOf),
+    'It may lack the latest work from Attic and Barn, which are off or out of reach.',
+  );
+  assert.equal(
+    exportGapsText({ maybeStale: true, withoutContents: 2 }, nameOf),
+    'It may lack the latest work from devices that are off. Of 2 files it has the names alone.',
+  );
+  assert.equal(exportGapsText({ withoutContents: 1 }, nameOf), 'Of one file it has the name alone.');
+});
+
+test('BK-103 an import names the devices that it was not compared with', () => {
+  assert.equal(notComparedText(undefined, nameOf), '');
+  assert.match(
+    notComparedText(['a'], nameOf),
+    /^The latest work from Attic, which is off or out of reach, is not known here/,
+  );
+});
+
+test('BK-16 a failed import line names the offline devices that hold it', () => {
+  const refused = { code: 'QUORUM_UNREACHABLE', message: '1 answers were needed, 0 came.' } as const;
+  assert.equal(
+    failedLineText({ ...refused, silent: ['a', 'b'] }, nameOf),
+    'It is kept on Attic and Barn, which are off or out of reach. Import the file again when one of them is back.',
+  );
+  assert.equal(failedLineText(refused, nameOf), refused.message);
+});

@@ -1,0 +1,59 @@
+/** Full-text search within a folder. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Api, KeyRow, Params } from '../../../../main/contract/index.ts';
+import { searchRows } from '../../../../renderer/client/search-rows.ts';
+
+const row = (key: string): KeyRow => ({
+  key,
+  siblings: 1,
+  contentType: 'text/plain',
+  size: 1,
+  writtenBy: 'ada',
+  writtenAt: '2026-11-20T14:02:00.000Z',
+});
+
+test('WN-222 the search is limited to the folder and reports more hits', async () => {
+  const asked: Params<'search'>[] = [];
+  const search: Api['search'] = (question) => {
+    asked.push(question);
+    return Promise.resolve({
+      hits: [
+        { bucket: 'b', key: '2019/minutes', contentType: 'text/plain', where: 'text', snippet: '', writtenAt: '' },
+      ],
+      complete: true,
+      next: '50',
+    });
+  };
+  const keys: Api['keys'] = ({ prefix = '' }) => Promise.resolve({ keys: [row(prefix)] });
+  const found = await searchRows({ search, keys }, { bucket: 'b', folder: '2019/', query: 'budget '.repeat(99) });
+  assert.deepEqual([found.rows.map(({ key }) => key), found.hasMore, found.complete], [['2019/minutes'], true, true]);
+  assert.deepEqual(
+    asked.map(({ q, bucket, folder }) => [q.length, bucket, folder]),
+    [[256, 'b', '2019/']],
+  );
+});
+
+test('WN-222 a failed or partial search is marked incomplete', async () => {
+  const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
+  const sought = { bucket: 'b', folder: '', query: 'budget' };
+  for (const search of [
+    () => Promise.resolve({ hits: [], complete: false }),
+    () => Promise.reject(new Error('busy')),
+  ]) {
+    assert.deepEqual(await searchRows({ search, keys }, sought), { rows: [], hasMore: false, complete: false });
+  }
+  const hit = {
+    bucket: 'b',
+    key: 'minutes',
+    contentType: 'text/plain',
+    where: 'text' as const,
+    snippet: '',
+    writtenAt: '',
+  };
+  const lost = {
+    search: () => Promise.resolve({ hits: [hit], complete: true }),
+    keys: () => Promise.reject(new Error('busy')),
+  };
+  assert.equal((await searchRows(lost, sought)).complete, false, 'a row that could not be read');
+});
