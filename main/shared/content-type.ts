@@ -44,12 +44,10 @@ export type RecordKind = 'Note' | 'Checklist' | 'Record' | 'Picture' | 'File';
 
 /** @param isChecklist Needed because checklists and records have the same content type. */
 export function recordKindOf(contentType: string, isChecklist = false): RecordKind {
-  /* eslint-disable ringleaf/no-bare-text -- identifiers, not labels */
   const essence = essenceOf(contentType);
   if (essence === 'application/json' || essence.endsWith('+json')) return isChecklist ? 'Checklist' : 'Record';
   if (essence.startsWith('image/')) return 'Picture';
   return essence.startsWith('text/') ? 'Note' : 'File';
-  /* eslint-enable ringleaf/no-bare-text */
 }
 
 export function guessContentType(key: string): string {

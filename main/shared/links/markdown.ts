@@ -11,12 +11,12 @@ const noteLinks: MarkdownConfig = {
   parseInline: [
     {
       name: 'NoteLink',
-      before: 'Link', // eslint-disable-line ringleaf/no-bare-text -- parser name
+      before: 'Link',
       parse: (context, next, from) => (next === OPENING ? noteLink(context, from, 'NoteLink') : -1),
     },
     {
       name: 'NotePicture',
-      before: 'Image', // eslint-disable-line ringleaf/no-bare-text -- parser name
+      before: 'Image',
       parse: (context, next, from) => (next === EXCLAMATION ? noteLink(context, from, 'NotePicture') : -1),
     },
   ],

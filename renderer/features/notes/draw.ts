@@ -19,15 +19,18 @@ export function draw(pieces: readonly (Piece | string)[], parts: DrawParts): rea
   return pieces.map((piece) => (typeof piece === 'string' ? piece : elementOf(piece, parts)));
 }
 
+/** Falls back to the alternative text if the picture cannot be shown. */
+function pictureOf({ target, in: [text] }: Piece, parts: DrawParts): HTMLElement {
+  const alt = String(text ?? '');
+  return (
+    (target === undefined ? null : parts.picture(target, alt)) ??
+    Object.assign(document.createElement('span'), { textContent: alt || (target?.target ?? '') })
+  );
+}
+
 function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   const { tag, target, align, start, isDone, change } = piece;
-  if (tag === 'img') {
-    const words = String(piece.in[0] ?? '');
-    return (
-      (target === undefined ? null : parts.picture(target, words)) ??
-      Object.assign(document.createElement('span'), { textContent: words || (target?.target ?? '') })
-    );
-  }
+  if (tag === 'img') return pictureOf(piece, parts);
   const element = document.createElement(tag);
   element.append(...draw(piece.in, parts));
   if (WRITTEN.has(tag)) element.dir = 'auto';
