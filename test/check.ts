@@ -52,6 +52,7 @@ function hashFiles(patterns: readonly string[]): string {
 }
 
 async function runCheck(name: string): Promise<boolean> {
+  console.log(`… check:${name}`);
   const startMs = performance.now();
   const child = spawn(`npm run --silent check:${name}`, { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'], shell: true });
   let output = '';

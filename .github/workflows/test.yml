@@ -21,8 +21,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
-      # Nightly and manual runs use the full suite.
-      SUITE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'test:full' || 'test' }}
+      # Nightly runs, manual runs and releases use the full suite.
+      SUITE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && 'test:full' || 'test' }}
     steps:
       - uses: actions/checkout@v5
         with:

@@ -128,4 +128,6 @@ export interface RestorePart {
 /** Deleting the key with `context` undoes the undelete. */
 export interface UndeletedKey extends KeyName {
   readonly context: string;
+  /** Only this device has the write so far. */
+  readonly hereOnly?: true;
 }

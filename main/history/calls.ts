@@ -55,7 +55,12 @@ export const HISTORY_CALLS = defineCalls<WriteHost>()({
   },
   undelete: {
     params: v.strictObject(keyName),
-    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/undelete', query: {} },
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/undelete',
+      query: {},
+      status: ({ undeleted }) => (undeleted.some(({ hereOnly }) => hereOnly) ? 202 : 200),
+    },
     handle: (host, name) => undelete(recordApi(host), name),
   },
   restoreVersion: {

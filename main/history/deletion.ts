@@ -75,7 +75,8 @@ async function writeOver(api: Records, name: KeyName, version: Version, current:
   const { value, encoding, contentType } = version;
   const replaced = current.context === '' ? {} : { context: current.context };
   const put = { bucket, key, value: value ?? '', encoding, contentType, ...replaced, fallback: true };
-  return { bucket, key, context: (await api.put(put)).context };
+  const { context, hereOnly } = await api.put(put);
+  return { bucket, key, context, ...(hereOnly === true && { hereOnly }) };
 }
 
 /** The newest version that is not a deletion. Undeleting restores it. */

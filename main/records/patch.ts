@@ -59,13 +59,13 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   };
 
   // A retry may be based on a newer version, and so produce another text. Conditions make it safe to write that text.
-  if (isConditional) return save(text, text);
+  if (isConditional) return save(text, [text, context]);
   try {
     return await save(text, fields);
   } catch (error) {
     if (!(error instanceof Error && error.message === WRITE_ID_REUSED)) throw error;
     // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
-    return save(base.text, base.context);
+    return { ...result, write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1 } };
   }
 }
 
@@ -99,7 +99,9 @@ function parseRecord(text: string, context: string): RecordVersion | undefined {
   return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };
 }
 
-function notOneRecord({ siblings }: ReadResult): ApiError {
+function notOneRecord({ siblings, maybeStale }: ReadResult): ApiError {
+  if (siblings.length === 0 && maybeStale === true)
+    return new ApiError('QUORUM_UNREACHABLE', 'The devices that may have this record are offline.');
   if (siblings.every(({ deleted }) => deleted)) return new ApiError('NOT_FOUND', 'There is no record with this key.');
   if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', 'This key has several versions. Merge them first.');
   return new ApiError('BAD_REQUEST', 'The value is not a JSON object with unique field names.');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
 import { removeDir, samePlace, startMember, temporaryDir, until, type RunningMember } from './member-harness.ts';
-import { writeToAll } from './team-steps.ts';
+import { answered, writeToAll } from './team-steps.ts';
 
 const KEY = '/v1/buckets/b/keys/k';
 
@@ -34,7 +34,7 @@ async function untilCalled(
 }
 
 async function writerAt(at: RunningMember): Promise<readonly unknown[]> {
-  const read = (await at.ask('GET', KEY, { headers: { accept: 'application/json' } })).json();
+  const read = (await answered(() => at.ask('GET', KEY, { headers: { accept: 'application/json' } }))).json();
   return [read.siblings[0].writtenByName, read.siblings[0].writtenByPerson];
 }
 
@@ -71,9 +71,11 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
 
     await writeToAll(founder, KEY, { body: 'one' });
     assert.deepEqual(await writerAt(other), ['Front desk', 'Anna Berg']);
-    const { context } = (await other.ask('GET', KEY, { headers: { accept: 'application/json' } })).json();
+    const { context } = (
+      await answered(() => other.ask('GET', KEY, { headers: { accept: 'application/json' } }))
+    ).json();
     await writeToAll(other, KEY, { body: 'two', headers: { 'x-causal-context': context } });
-    const { versions } = (await other.ask('GET', `${KEY}/history`)).json();
+    const { versions } = (await answered(() => other.ask('GET', `${KEY}/history`))).json();
     assert.deepEqual([versions[0].writtenByName, versions[0].writtenByPerson], ['Front desk', 'Anna Berg']);
 
     assert.deepEqual(await rename(other, { person: 'Ben Smith', name: 'Hall' }), { name: 'Hall', person: 'Ben Smith' });

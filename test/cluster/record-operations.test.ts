@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
+import type { HistoryResult } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { LAUNCHER, removeDir, startTeam, temporaryDir, type RunningMember } from './member-harness.ts';
 import { answered, writeToAll } from './team-steps.ts';
@@ -52,6 +53,10 @@ test('TB-40 a retried PATCH does not undo a later one', TIMEOUT, async () => {
     assert.equal((await answered(() => ada().ask('PATCH', `${KEYS}/drill`, request))).status, 200);
   }
   assert.equal((await read('drill')).text, '{"room":"C"}');
+  const { versions } = JSON.parse(
+    (await answered(() => ada().ask('GET', `${KEYS}/drill/history`))).text,
+  ) as HistoryResult;
+  assert.equal(versions.length, 3);
 });
 
 test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
@@ -91,4 +96,7 @@ test('QP-120 with fallback, an isolated member stores values and files once', TI
     assert.deepEqual([answer.status, answer.json().siblings], [202, 1], answer.text);
     assert.equal((await read(key, 'one')).text, body);
   }
+  const headers = { 'x-causal-context': String((await read('alone-4', 'one')).headers['x-causal-context']) };
+  assert.equal((await ada().ask('DELETE', `${KEYS}/alone-4?fallback=true`, { headers })).status, 202);
+  assert.equal((await ada().ask('POST', `${KEYS}/alone-4/undelete`)).status, 202);
 });

@@ -64,7 +64,10 @@ export function findAffected(
   return new Map([...distances].filter(([file]) => isTest(file) && sources.has(file)));
 }
 
-/** Picks near and cheap tests first until the budget is spent. A changed test is always picked. */
+/**
+ * Picks near and cheap tests first until the budget is spent. A changed test is always picked. The best test of each
+ * tier goes before all others, so that cheap unit tests do not crowd out the simulator and real members.
+ */
 export function pickWithinBudget(
   distances: ReadonlyMap<string, number>,
   secondsOf: (file: string) => number,
@@ -73,9 +76,11 @@ export function pickWithinBudget(
   const ranked = [...distances].sort(
     ([a, aDistance], [b, bDistance]) => aDistance * secondsOf(a) - bDistance * secondsOf(b),
   );
+  const tierOf = ([file]: readonly [string, number]): string | undefined => file.split('/')[1];
+  const leaders = ranked.filter((test) => ranked.find((other) => tierOf(other) === tierOf(test)) === test);
   const picked: string[] = [];
   let spentSeconds = 0;
-  for (const [file, distance] of ranked) {
+  for (const [file, distance] of new Set([...leaders, ...ranked])) {
     if (distance > 0 && spentSeconds + secondsOf(file) > budgetSeconds) continue;
     picked.push(file);
     spentSeconds += secondsOf(file);

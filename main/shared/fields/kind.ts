@@ -16,7 +16,10 @@ export interface Kind<Name extends string = string> {
   readonly recognizes: (value: unknown) => boolean;
   /** Whether values are stored as JSON strings. */
   readonly isString: boolean;
-  /** The JSON of a field that is added in a form. @param today ISO 8601. */
+  /**
+   * The JSON of a field that is added in a form. `recognizes` must accept it, because only the value records the kind.
+   * @param today ISO 8601.
+   */
   readonly initial: (today: string) => string;
   /** The JSON of this field in a new record that copies the fields of other records. Default: `null`. */
   readonly blank?: string;

@@ -65,3 +65,15 @@ test('near and cheap tests fill the budget, and changed tests may exceed it', ()
   assert.deepEqual(pick({ far: 4, slow: 1, near: 1, cheap: 4 }), ['cheap', 'near']);
   assert.deepEqual(pick({ near: 1, changed: 0 }), ['changed']);
 });
+
+test('each affected tier gets a test before any tier gets a second one', () => {
+  const distances = new Map([
+    ['test/unit/a', 1],
+    ['test/unit/b', 1],
+    ['test/cluster/c', 5],
+  ]);
+  assert.deepEqual(
+    pickWithinBudget(distances, () => 5, 10),
+    ['test/unit/a', 'test/cluster/c'],
+  );
+});

@@ -52,5 +52,9 @@ test('PH-2 a phone may make the calls of its screens, and no others', () => {
       .flatMap((text) => [...text.matchAll(CALLED)].map(([, name = '']) => name))
       .filter(isCallName),
   );
-  assert.deepEqual([...called].sort(), [...PHONE_CALL_NAMES, ...ON_COMPUTERS].sort());
+  assert.deepEqual(
+    [...called].sort(),
+    [...PHONE_CALL_NAMES, ...ON_COMPUTERS].sort(),
+    'If a screen is not for phones, add it to ELSEWHERE in this file.',
+  );
 });

@@ -12,7 +12,7 @@ test('PH-2 a phone is offered only the screens and commands it may use', () => {
   assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), ['keys', 'merge', 'conflicts']);
   const app = {
     actions: {
-      now: [
+      available: [
         { id: 'history', label: '', detail: '', run: () => undefined },
         { id: 'leave-team', label: '', detail: '', run: () => undefined },
       ],

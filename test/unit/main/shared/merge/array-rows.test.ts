@@ -5,8 +5,9 @@ import { mergeOrder } from '../../../../../main/shared/merge/array-rows.ts';
 test('merging the order of many rows is fast', () => {
   const base = Array.from({ length: 100_000 }, (_, number) => `row ${number}`);
   const [without, longer] = [base.filter((_, index) => index % 10 > 0), [...base, 'last']];
-  const startMs = performance.now();
+  const start = process.cpuUsage();
   assert.deepEqual(mergeOrder(base, [without, longer, base]), longer);
-  const tookMs = performance.now() - startMs;
-  assert.ok(tookMs < 2_000, `${tookMs} ms`);
+  // A quadratic algorithm would need minutes. CPU time does not depend on the machine's load.
+  const cpuMs = process.cpuUsage(start).user / 1_000;
+  assert.ok(cpuMs < 5_000, `${cpuMs} ms`);
 });

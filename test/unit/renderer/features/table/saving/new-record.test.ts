@@ -129,7 +129,7 @@ async function begun(...later: readonly string[]) {
   const table = {
     bucket: 'b',
     refresh: () => Promise.resolve(),
-    take: (rows: readonly TableRow[]) => taken.push(...rows.map(({ key }) => key)),
+    showSaved: (rows: readonly TableRow[]) => taken.push(...rows.map(({ key }) => key)),
   };
   const ports = { client: api as unknown as Client, read: api.get, put: api.put };
   return { api, taken, step: new CreatedRecords(ports, table as unknown as RecordTable, [row]) };
