@@ -169,7 +169,7 @@ class Desktop {
   /** Handles a second launch, a click on the icon or a deep link. Cancels quitting. */
   reopen(route: string | null, link: DeepLink | null = null): void {
     this.#quitting.stay();
-    // It is too late to cancel, so relaunch after exiting.
+    // If the app is already quitting, it cannot show a window; relaunch it after it exits.
     if (this.#quitting.allowed) app.relaunch({ args: relaunchArgs(process.argv.slice(1), link) });
     else this.show(link === null ? route : welcomeRoute(link));
   }
@@ -368,7 +368,7 @@ function run(launch: Launch): void {
   app.on('will-quit', (event) => {
     if (desktop.memberEnded) return;
     event.preventDefault();
-    // Defer the call, because Electron ignores `quit()` while it is still cancelling this one.
+    // Defer `quit()`, because Electron ignores it while the current quit is still being cancelled.
     void desktop.stop().then(() => setImmediate(() => app.quit()));
   });
   void app.whenReady().then(async () => {

@@ -41,8 +41,8 @@ export interface NodeConfig extends DetectorConfig {
   /** Interval between scans for collectable tombstones. */
   readonly reapIntervalMs: number;
   /**
-   * Pause between the unanimous vote and the next collection phase. It outlasts any request, so that the new epoch
-   * rejects none.
+   * Pause between the unanimous vote and the next phase of tombstone collection. It outlasts any request, so that the
+   * new epoch rejects no request in flight.
    */
   readonly reapQuietMs: number;
   /** Timeout of requests that do not specify their own. */

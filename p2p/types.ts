@@ -112,7 +112,7 @@ export interface MemberRecord {
   readonly removal: Removal | undefined;
 }
 
-/** Takes a member out of the team. Any other member of the team may sign it. */
+/** A signed statement that removes a member from the team. Any other member may sign it. */
 export interface Removal {
   readonly by: MemberId;
   /** The signer's wall time in ms. Never earlier than a known admission by the removed member. */

@@ -59,7 +59,7 @@ export class BatchBuilder {
   #recountPosition: RecountPosition | undefined = RECOUNT_ALL;
   /** True if the counters were recounted and have not been saved yet. */
   #isUnsaved = false;
-  /** While false, no conflict row exists, and writes skip the lookup for one. */
+  /** Whether any conflict row may exist. While false, writes skip the conflict row lookup. */
   #conflictRows = false;
 
   constructor(database: Database) {

@@ -55,7 +55,7 @@ export async function newOpening(
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
   const boots =
     Math.max(before?.boots ?? 0, ...bootFiles(dir).map((name) => Number(name.slice(BOOT_FILE.length)) || 0)) + 1;
-  // This open writes a new marker, so the detected restore must be recorded in the identity.
+  // Opening the store writes a new marker, which hides the restore. Record the restore in the identity instead.
   const restoredAt = isRestored ? boots : (before?.restoredAt ?? 0);
   const bootNonce = randomBytes(ID_BYTES).toString('base64url');
   const saved: SavedIdentity = {

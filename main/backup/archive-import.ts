@@ -30,7 +30,7 @@ export class ArchiveImport implements Transfer {
     this.#records = records;
     this.#importing = startImport(engine, bytesOf(records, this.#stopped.signal), options);
     this.#done = this.#importing.done.then(async (report) => {
-      // Stop offering this store. If saving that fails, it is simply offered again.
+      // Stop offering this archived store for import. If that cannot be saved, the store is simply offered again.
       if (isWhole(this.#withDamaged(report))) await stores.settle(from).catch(() => undefined);
       this.#isOver = true;
     });

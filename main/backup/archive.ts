@@ -21,7 +21,10 @@ import { openStoredRecords, type StoredRecords } from './stored-records.ts';
 import { t } from '../shared/messages/errors.ts';
 
 const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
-/** A normal departure hands off all data first, so such a store without a note is not offered. */
+/**
+ * Matches stores archived by leaving a team. Leaving normally hands off all data, so these are offered for import only
+ * if they have a note file.
+ */
 const HANDED_OVER = /^store\.left-/;
 const TOO_OLD = /^store\.behind-/;
 const NOTE = v.object({
@@ -62,7 +65,10 @@ export class ArchivedStores {
     this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
   }
 
-  /** Call this before renaming the folder, so that a crash cannot leave an archive without a note. */
+  /**
+   * Writes the archive's note file. Call before renaming the folder, so that a crash cannot leave an archive without
+   * the file.
+   */
   async note(folder: string, note: Note): Promise<void> {
     await writeDurably(join(this.#dataDir, folder, NOTE_FILE), Buffer.from(JSON.stringify(note)));
   }

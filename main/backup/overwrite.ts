@@ -15,8 +15,8 @@ export interface HeldValue {
 const WRITE_ID_CHARS = 32;
 
 /**
- * Siblings in the backup become siblings again.
- * @returns the number of values written, or that a dry run would write; 0 if the key already has exactly these.
+ * Overwrites a key with its values from a backup. Siblings in the backup become siblings again.
+ * @returns the number of values written, or that a dry run would write; 0 if the key already has exactly those values.
  * @throws ApiError if the key cannot be read or written now.
  */
 export async function overwriteFromBackup(

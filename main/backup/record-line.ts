@@ -39,7 +39,7 @@ const TEXT = 'text/plain; charset=utf-8';
 const JSON_TYPE = 'application/json';
 
 const NOTHING: ImportOutcome = { kind: 'imported', written: 0, present: 0, superseded: 0, changed: 0 };
-/** A key that was never written. */
+/** The export result for a key that was never written. */
 const UNKNOWN: ExportOutcome = { kind: 'exported', context: '', siblings: [] };
 const WRITE_ID_CHARS = 32;
 

@@ -124,7 +124,10 @@ function isReadOnly(dir: string): Promise<boolean> {
   );
 }
 
-/** Finds the team that contexts are sealed for. Without credentials, the store is read as if from another team. */
+/**
+ * Reads the store's team, which is needed to seal context tokens. Without credentials, the store is treated as another
+ * team's.
+ */
 async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
   const row = (await store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
   const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfExists(join(dirname(dir), CREDENTIALS_FILE)));

@@ -201,7 +201,8 @@ class ImportRun {
   async #importLine(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
     try {
       await this.#write(line, asked, isNew);
-      // Only a line that had to wait proves that the devices are back. Other lines may have different owners.
+      // Reset the outage timer only if this line had to wait. Other lines may have different owners, so their success
+      // does not prove that the offline devices are back.
       if (hasWaited) this.#silentMs = undefined;
     } catch (error) {
       if (

@@ -54,7 +54,7 @@ export async function saveTo(file: string, source: Readable | Uint8Array): Promi
   );
   // The source may have failed during the awaits above.
   if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('It broke off.');
-  // The random name keeps concurrent exports to the same file apart.
+  // A random suffix keeps concurrent exports from sharing a temporary file.
   const written = isFile ? `${target}.${randomUUID().slice(0, 8)}.part` : target;
   const out = createWriteStream(written, { flush: isFile, flags: isFile ? 'wx' : 'w' });
   try {

@@ -345,7 +345,7 @@ async function sendWrite(
   }
 }
 
-/** Only the start of a large text has been read, so no charset is claimed for it. */
+/** Omits the charset for a large text, because only its start has been checked. */
 function usualType(value: Uint8Array | LargeBody): string {
   if (!isText(headOf(value))) return 'application/octet-stream';
   return value instanceof Uint8Array ? 'text/plain; charset=utf-8' : 'text/plain';

@@ -11,7 +11,7 @@ import { bytesOfFile, openFile } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { ConnectionLost, type MemberRequest } from './member-client.ts';
 
-/** A body that is larger than a value. */
+/** A body that exceeds the size limit for a single value. */
 export interface LargeBody {
   /** The first bytes, for detecting whether the body is text. */
   readonly head: Uint8Array;
@@ -75,8 +75,8 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
 }
 
 /**
- * Downloads a file, with the same `query` that found its version. @throws CliError (exit 4) if the download stays
- * incomplete.
+ * Downloads a file. Pass the `query` of the read that found this version.
+ * @throws CliError (exit 4) if the download stays incomplete.
  */
 export async function* receiveLarge(
   call: Invocation,

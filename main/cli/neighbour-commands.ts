@@ -7,7 +7,7 @@ import type { Invocation } from './invocation.ts';
 import { at, type MemberRequest } from './member-client.ts';
 import { show, table } from './table.ts';
 
-/** Discovery usually takes less than 3 s. */
+/** How long to search for nearby teams. Discovery usually takes less than 3 s. */
 const SEARCH_MS = 7_000;
 const LOOK_EVERY_MS = 500;
 

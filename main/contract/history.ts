@@ -29,7 +29,7 @@ export interface HistoryCalls {
     params: KeyName & {
       /** The versions that the user saw. Later versions by others survive. */
       readonly seen?: { readonly context: string; readonly dots: readonly string[] };
-      /** The context of the client's own last write to the key, which is deleted too. */
+      /** The context of the client's own last write to the key. The deletion also replaces that write. */
       readonly ownContext?: string;
     },
   ) => { readonly write: WriteResult; readonly replaced?: ReadResult };
@@ -81,7 +81,7 @@ export interface RestoreReport {
    */
   readonly unknown: readonly string[];
   readonly unknowns: number;
-  /** Restoring to this time undoes this restore. Absent if nothing was written. */
+  /** Restore to this time to undo the operation. Absent if nothing was written. */
   readonly undoAt?: string;
   /**
    * The first 1,000 keys that `undoAt` does not revert, because they were dated later or deleted. `undoneApart` counts
@@ -102,7 +102,10 @@ export interface UndoneApart {
 /** A restored key, with the data needed to undo the restore. */
 export interface RestoredKey {
   readonly key: string;
-  /** `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because it did not exist then. */
+  /**
+   * `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because the key did not exist at the
+   * target time.
+   */
   readonly becomes: 'earlier' | 'back' | 'deleted';
   /** Covers the version that the restore wrote. */
   readonly context: string;

@@ -92,7 +92,7 @@ export type Params<C extends CallName> = Parameters<Calls[C]>[0];
 
 export type Result<C extends CallName> = ReturnType<Calls[C]>;
 
-/** The calls as a client makes them. */
+/** The client's view of the API: one async function per call. */
 export type Api = { readonly [C in CallName]: (params: Params<C>) => Promise<Result<C>> };
 
 /** Frames over a MessagePort or a WebSocket (JSON text). Every connected client gets every event. */

@@ -32,7 +32,7 @@ export interface RecordCalls {
     readonly limit?: number;
     readonly only?: readonly string[];
   }) => RecordPage;
-  /** Returns a one-line preview of each record, as far as this device knows it. */
+  /** Returns a one-line preview of each record. Previews may be stale. */
   summaries: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly summaries: readonly Summary[];
   };
@@ -73,7 +73,7 @@ export interface RecordCalls {
   keepFolder: (params: { readonly bucket: string; readonly isKept: boolean }) => Record<string, never>;
   /** Offers to replicate buckets to every device. `null` if there are none, or if the team has already decided. */
   everywhere: (params: Record<string, never>) => EverywhereOffer | null;
-  /** Accepts or declines that offer for the whole team. */
+  /** Accepts or declines, for the whole team, the offer to replicate folders to every device. */
   answerEverywhere: (params: { readonly isWanted: boolean }) => Record<string, never>;
   /** Changes fields of a JSON record. */
   patch: (

@@ -18,7 +18,7 @@ export interface RowMessage<Code> {
   readonly row: number;
   readonly code: Code;
   readonly message: string;
-  /** The same message for translation. HTTP responses omit it. */
+  /** The message in translatable form. HTTP responses omit it. */
   readonly phrase?: Phrase;
 }
 

@@ -98,7 +98,7 @@ export interface SetAsideStore {
 
 /** Findings of the scrub on this device's disk. */
 export interface ScrubInfo {
-  /** When the last full pass finished (ISO 8601); `null` before the first. */
+  /** When the last full scrub finished (ISO 8601); `null` if none has. */
   readonly last: string | null;
   /** Records checked since startup. */
   readonly records: number;

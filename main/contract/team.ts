@@ -28,8 +28,8 @@ export interface TeamCalls {
    */
   neighbours: (params: Record<string, never>) => NeighboursInfo;
   /**
-   * Requests pairing with a nearby member, and joins once its user accepts. Returns when there are words to compare.
-   * With `confirms`, this device also waits for `confirmWords`.
+   * Requests pairing with a nearby member, and joins once its user accepts. Returns when the verification words are
+   * ready. With `confirms`, this device also waits for `confirmWords`.
    */
   askNeighbour: (params: {
     readonly id: string;
@@ -72,7 +72,7 @@ export interface MemberInfo {
   readonly removed: RemovedBy | null;
   readonly liveness: 'alive' | 'suspect' | 'down';
   readonly heartbeat: number;
-  /** `null` for this member, and for one that was never heard from. */
+  /** `null` for this member, and for a member that has never sent a message. */
   readonly lastHeardMs: number | null;
   readonly incarnation: number;
   readonly partitionsOwned: number;
@@ -147,17 +147,17 @@ export interface NewInvite {
   readonly expiresAt: string;
 }
 
-/** The unverified content of an invite. Only comparing the words authenticates the inviter. */
+/** The unverified content of an invite. Only comparing the verification words authenticates the inviter. */
 export interface InviteFacts {
   readonly teamId: string;
   readonly teamName: string;
-  /** Member id of the inviting device, and its words. */
+  /** Member id of the inviting device. `words` are its verification words. */
   readonly inviter: string;
   readonly words: readonly string[];
   readonly expiresAt: string;
 }
 
-/** A nearby member that advertises pairing. Its claims are unverified until people compare the words. */
+/** A nearby member that advertises pairing. These details are unverified until the users compare verification words. */
 export interface NeighbourInfo {
   /** Member id. */
   readonly id: string;
@@ -177,9 +177,9 @@ export interface NeighboursInfo {
 export interface AskedNeighbour extends NeighbourInfo {
   /** `comparing`: waiting for people to confirm that both screens show the same words. */
   readonly state: 'reaching' | 'comparing' | 'joining' | 'failed';
-  /** Six words; empty while connecting. */
+  /** The six verification words; empty while connecting. */
   readonly words: readonly string[];
-  /** The local user has not confirmed the words yet. */
+  /** True until the local user confirms the verification words. */
   readonly toConfirm: boolean;
   /** Why it failed. */
   readonly message: string | null;
@@ -200,6 +200,6 @@ export interface AskingDevice {
   readonly name: string;
   /** The device's user; `null` if unset. */
   readonly person: string | null;
-  /** Six words. If the other screen shows different ones, the connection is being intercepted. */
+  /** The six verification words. If the other screen shows different words, the connection is being intercepted. */
   readonly words: readonly string[];
 }

@@ -42,7 +42,7 @@ export function diagnosticsText(input: DiagnosticsInput): string {
 
 const OPTIONS_SHOWN: readonly string[] = ['--listen', '--http', '--phones', '--weight', '--partitions'];
 
-/** Keeps all option names, but only the values that identify nobody. */
+/** Keeps all option names, but redacts values that could identify a person. */
 export function redactedOptions(args: readonly string[]): readonly string[] {
   return args.map((arg, at) => {
     if (arg.startsWith('--')) return arg.split('=', 1)[0] ?? '';

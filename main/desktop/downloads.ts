@@ -73,7 +73,7 @@ export function handleDownloads(
     let isBroken = false;
     item.on('updated', (_event, state) => {
       if (state !== 'interrupted') return onProgress({ url, bytes: item.getReceivedBytes() });
-      // A resumed download would fail again, because the disk is full or the folder is gone.
+      // Cancel instead of resuming: the disk is full or the folder is gone, so the download would fail again.
       isBroken = true;
       item.cancel();
     });

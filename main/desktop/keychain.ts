@@ -66,7 +66,8 @@ export class SystemKeychain {
   }
 
   async answer({ id, verb, bytes }: KeychainRequest): Promise<KeychainResponse> {
-    // The window shows a refusal to seal. A refusal to open becomes part of the member's startup error, which is logged.
+    // Translate only encryption errors, which the window shows. Decryption errors go into the member's startup error,
+    // which is logged.
     const refusal = (phrase: Phrase) =>
       ({ type: 'keychain', id, refusal: verb === 'seal' ? translate(phrase) : phrase.text }) as const;
     const name = this.#name;
@@ -90,7 +91,9 @@ export class SystemKeychain {
       : ELSEWHERE.get(this.#platform);
   }
 
-  /** Decrypts the result once, so that a keychain that loses secrets is refused before it locks the device out. */
+  /**
+   * Encrypts a secret and verifies that it decrypts, so that a keychain that loses secrets cannot lock the device out.
+   */
   async #seal(encryption: AsyncEncryption, secret: Uint8Array): Promise<Done> {
     const sealed = await encryption.encryptStringAsync(textOf(secret));
     const isFeigned =

@@ -131,7 +131,7 @@ export function offerContextMenu(contents: WebContents): void {
   contents.on('context-menu', (_event, place) => {
     const lines = contextLines(place, process.platform);
     if (lines.length === 0) return;
-    // The menu key asks for it at the cursor of the text, and the pointer may be anywhere.
+    // If the menu was opened by keyboard, show it at the text cursor rather than at the mouse pointer.
     const at = place.menuSourceType === 'keyboard' ? { x: place.x, y: place.y } : {};
     Menu.buildFromTemplate(lines.map((line) => itemOf(line, contents))).popup(at);
   });

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 
 type Env = Readonly<Record<string, string | undefined>>;
 
-/** The member and the command line both use this, so that they agree on the path. */
+/** Resolves the data folder. Shared by the member and the command line, so that they agree on the path. */
 export function dataDirOf(given: string | undefined, env: Env): string {
   return resolve(given ?? defaultDataDir(env));
 }

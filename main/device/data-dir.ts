@@ -81,8 +81,8 @@ export function pipePath(dataDir: string): string {
 }
 
 /**
- * Whether a member listens on this folder's socket. The store's lock is not enough to tell, because a member that
- * started on a full disk does not hold it.
+ * Whether a member listens on this folder's socket. Checking the store's lock is not enough, because a member that
+ * started on a full disk does not hold the lock.
  */
 export function isServed(dataDir: string): Promise<boolean> {
   const path = socketPath(dataDir);

@@ -11,7 +11,7 @@ import { t } from '../shared/messages/membership.ts';
 /** Called repeatedly until the key decrypts. Rejects if no passphrase is available. */
 export type AskPassphrase = KeyOpeners['passphrase'];
 
-/** The system keychain. Only the account that sealed a secret can open it. */
+/** The system keychain. `seal` encrypts a secret and `open` decrypts it, but only for the same user account. */
 export interface Keychain {
   /** @throws KeychainError */
   seal(secret: Uint8Array): Promise<Uint8Array>;

@@ -6,7 +6,7 @@ export interface KeychainRequest {
   /** Matches the response to the request. */
   readonly id: number;
   readonly verb: 'seal' | 'open';
-  /** The secret to seal, or the sealed bytes to open. */
+  /** The secret to encrypt (`seal`), or the ciphertext to decrypt (`open`). */
   readonly bytes: Uint8Array;
 }
 
@@ -16,7 +16,7 @@ export type KeychainResponse = { readonly type: 'keychain'; readonly id: number 
   | { readonly refusal: string }
 );
 
-/** Both processes can detect this failure, so they share the message. */
+/** The error for a keychain that returns the wrong key. Shared, because both processes can detect this failure. */
 export const KEYCHAIN_FORGOT =
   'It opens another key than this one: it was reset, or this data folder comes from another account or computer.';
 

@@ -7,7 +7,10 @@ const KEYS_MIN = 16;
 const KEYS_MAX = 64;
 /** Batches that finish faster than this grow. */
 const MS_MIN = 60;
-/** Slower batches shrink: replies later than `hedgeAfterMs` make devices look unresponsive, and users wait too. */
+/**
+ * Batches that take longer than this shrink. Slow batches delay users, and replies later than `hedgeAfterMs` make
+ * devices look unresponsive.
+ */
 const MS_MAX = 150;
 
 /** The number of running imports. A process hosts only one member. */

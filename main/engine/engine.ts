@@ -38,7 +38,9 @@ export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
   readonly liveness: Liveness;
   readonly heartbeat: number;
-  /** Time since the member's last message. `undefined` for this member, and for one that was never heard from. */
+  /**
+   * Time since the member's last message. `undefined` for this member, and for a member that has never sent a message.
+   */
   readonly lastHeardMs: number | undefined;
   readonly hintsFor: number;
   readonly partitionsOwned: number;
@@ -217,7 +219,7 @@ export type { PairingPrompt, JoinerNames, KeyOpeners, KeyProtection, Neighbour, 
 /** This device's key file. */
 export interface DeviceKey {
   readonly identity: Identity;
-  /** Protection of the key's file; `null`: none. */
+  /** How the key file is encrypted; `null` if it is not. */
   readonly protectedBy: KeyProtection['by'] | null;
   /** Re-encrypts the key file atomically; `null` stores it unencrypted. */
   protect(protection: KeyProtection | null): Promise<void>;
@@ -228,7 +230,10 @@ export interface DeviceKey {
 /** Everything that the composition root needs from storage, libp2p and the engine. */
 export interface Parts {
   openStore(dir: string): Promise<Store>;
-  /** Reads the device's key, or makes it at the first start. @throws whatever `ask` rejects with. */
+  /**
+   * Reads the device's key, or creates it on first start.
+   * @throws any error from `openers`.
+   */
   openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
   /** Generates a key without storing it. */
   newIdentity(): Promise<Identity>;

@@ -17,9 +17,9 @@ export interface Walk<T> {
   readonly withDeleted: boolean;
   /** Continues even if too few owners reply to guarantee a complete list. */
   readonly acceptsStale: boolean;
-  /** Fails if offline devices may hold keys that no reachable device has. */
+  /** If true, fail when some keys may exist only on offline devices. */
   readonly requiresAllOwners: boolean;
-  /** Receives each page, so that the caller can collect its offline devices. */
+  /** Called with each page, which lists the devices that were offline. */
   readonly onAway?: (page: ListOutcome) => void;
   /** Selects the keys to read. */
   readonly only?: (entry: IndexEntry) => boolean;

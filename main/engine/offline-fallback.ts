@@ -1,6 +1,6 @@
 /**
- * The offline fallback: a request that finds no quorum is repeated with whichever devices are reachable. A write made
- * this way is handed over when the others return. The window always uses it; programs must ask for it.
+ * The offline fallback: a request that finds no quorum is repeated with whichever devices are reachable. Such a write
+ * is handed off when the offline devices return. The window always uses the fallback; other clients must opt in.
  */
 import { randomUUID } from 'node:crypto';
 import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome } from '../../p2p/index.ts';

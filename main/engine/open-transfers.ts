@@ -6,7 +6,7 @@ import { t } from '../shared/messages/errors.ts';
 
 /** A transfer without calls for this long is stopped, because its page has probably closed. */
 export const IDLE_TIMEOUT_MS = 60_000;
-/** The same limit as over HTTP: an import may hold a line of 136 MiB. */
+/** Limits concurrent transfers, as the HTTP API does, because each import may buffer a 136 MiB line. */
 export const WINDOW_TRANSFERS_MAX = 4;
 const ID_BYTES = 16;
 
@@ -74,7 +74,7 @@ class OpenTransfers<T extends Transfer> {
       return part;
     } catch (error) {
       this.#forget(id);
-      // Not awaited, because lines in flight may take long.
+      // Do not await `stop()`: finishing the lines in flight may take a long time.
       found.transfer.stop().catch(() => undefined);
       throw error;
     } finally {

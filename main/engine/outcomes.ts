@@ -212,7 +212,7 @@ function toKeyRow({ key, live, siblings, contentType, size, writtenBy, writtenAt
   };
 }
 
-/** What `toMemberInfo` needs to know about this device and its team. */
+/** The facts about this device and its team that `toMemberInfo` needs. */
 export interface Viewer {
   readonly self: MemberId;
   readonly founder: MemberId | undefined;

@@ -137,7 +137,9 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
   },
 });
 
-/** Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from collection. */
+/**
+ * Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from garbage collection.
+ */
 export function writeKey(
   host: WriteHost,
   params: v.InferOutput<typeof writeParams>,

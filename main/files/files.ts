@@ -153,8 +153,8 @@ export class Files {
     const before = from === 0 ? [] : partsBefore(known, from);
     await this.parts.claim(id, incoming, 'coming');
     const written = await this.#write(id, { incoming, before, known, bytesMax }, body).catch((error: unknown) => {
-      // An upload without an id or without space cannot be resumed. If the key already has the file, the collector
-      // keeps it.
+      // Mark the parts as unused if the upload cannot be resumed, because it has no id or ran out of space. The
+      // collector still keeps a file that the key refers to.
       if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE'))
         void quiet(this.parts.claim(id, incoming, 'unused'));
       throw error;
@@ -264,7 +264,7 @@ export class Files {
       bytes += piece.length;
       if (bytes > FILE_BYTES_MAX) throw tooLarge();
       if (bytes > room) room = await this.folders.mustFit(incoming, bytes);
-      // The size may be unknown, and other writes use the disk too.
+      // Recheck free space periodically: the file's size may be unknown, and other writes use the disk too.
       if (written.length % LOOK_EVERY === LOOK_EVERY - 1) await this.#mustHaveRoom();
       const part = { index: before.length + written.length, bytes: piece, hash: sha256(piece) };
       written.push({ index: part.index, size: piece.length, hash: part.hash });
@@ -339,8 +339,8 @@ function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
 }
 
 /**
- * Returns the contiguous full parts, stopping at an index with several candidates. Only the uploader knows which is
- * right.
+ * Returns the leading run of full parts. Stops at an index with several candidates, since only the uploader can tell
+ * which is correct.
  */
 function fromStart(parts: readonly KnownPart[]): readonly KnownPart[] {
   const end = parts.findIndex(

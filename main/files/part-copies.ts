@@ -16,7 +16,10 @@ export interface ScarcePart {
 const AT_ONCE = 8;
 /** The number of uploads whose parts are tracked, up to 4,096 each. For other uploads, the owners are queried. */
 const UPLOADS_MAX = 32;
-/** The manifest's writer waits for this, and a window times out after 90 s. A retry continues the copying. */
+/**
+ * Time limit for copying parts. The manifest write waits for the copies, and a window times out after 90 s. A retry
+ * continues the copying.
+ */
 const COPYING_MS = 30_000;
 
 export class PartCopies {

@@ -61,7 +61,7 @@ export interface Owner extends KeyName {
 /** Concurrent part writes across all files, which leaves engine capacity for interactive requests. */
 const WRITES_AT_ONCE = 8;
 const READS_AT_ONCE = 8;
-/** A part takes seconds on a slow network. */
+/** Long, because transferring one part can take seconds on a slow network. */
 const PART_TIMEOUT_MS = 60_000;
 /** After this timeout, fallbacks replace unresponsive owners. */
 const OWNERS_TIMEOUT_MS = 20_000;
@@ -222,7 +222,7 @@ export class Parts {
     }
   }
 
-  /** Returns `undefined` if the reachable devices have no such claim. */
+  /** Reads the claim, the record that key `name` uses file `id`. Returns `undefined` if no reachable device has it. */
   async claimOf(id: string, name: KeyName): Promise<Owner | undefined> {
     return this.#claimUnder(ownerKey(id, name));
   }
@@ -250,7 +250,7 @@ export class Parts {
     return undefined;
   }
 
-  /** True if the file definitely has no notes, so that no collector will delete its parts. */
+  /** True if the file definitely has no claims or other metadata, so that no collector will delete its parts. */
   async isUnknown(id: string): Promise<boolean> {
     for await (const { entries, isWhole } of this.#pages(`file/${id}/`))
       if (entries.length > 0 || !isWhole) return false;
@@ -300,9 +300,9 @@ export class Parts {
   }
 
   /**
-   * Deletes a file's parts. A user of the file writes its claim and then checks for the deletion note; deletion does
-   * the reverse, so at least one sees the other. Claims are deleted last, and only if still unused, so that an
-   * interrupted deletion is found again.
+   * Deletes a file's parts. A writer stores its claim on the file and then checks for the deletion marker; deletion
+   * does the reverse, so at least one sees the other. Claims are deleted last, and only if still unused, so that the
+   * next sweep finds an interrupted deletion.
    */
   async drop(id: string): Promise<void> {
     const beganMs = performance.now();
@@ -315,7 +315,8 @@ export class Parts {
       for (const { key } of page.entries) await this.#delete(key);
     }
     if (!isWhole) return;
-    // Delete this note before the claims. A file without claims is never swept again, so the note would remain.
+    // Delete the deletion marker before the claims. A file without claims is never swept again, so the marker would
+    // remain.
     await this.#delete(goingKey(id));
     for await (const { entries } of this.#pages(`file/${id}/`)) {
       for (const { key } of entries)

@@ -42,7 +42,7 @@ export class ImportedFiles {
   /** Stores a part from a backup. Parts are not counted separately in the report. */
   async restorePart(key: string, value: Uint8Array, contentType: string): Promise<void> {
     const [family = '', old = '', ...place] = key.split('/');
-    // Exports from the first release also contain the other notes of the parts bucket.
+    // Skip the other metadata of the parts bucket, which exports from the first release contain.
     if (!FAMILIES.includes(family)) return;
     const id = await this.#idOf(old, key);
     if (!this.#dryRun)

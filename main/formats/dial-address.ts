@@ -38,7 +38,7 @@ function isPort(text: string): boolean {
   return Number(text) >= 1 && Number(text) <= 65_535;
 }
 
-/** Only digits and dots indicate a mistyped IP address, not a host name. */
+/** Text made only of digits and dots is a mistyped IP address, not a host name. */
 function isHostName(host: string): boolean {
   return NAME.test(host) && !/^[\d.]+$/.test(host);
 }

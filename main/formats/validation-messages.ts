@@ -1,7 +1,7 @@
 /** Turns Valibot issues into messages that say what a parameter should be. */
 import type * as v from 'valibot';
 
-/** Valibot's default messages start with this. Custom messages are kept as they are. */
+/** The prefix of Valibot's default messages. Custom messages are kept as they are. */
 const OWN = 'Invalid ';
 
 type Issue = Pick<v.BaseIssue<unknown>, 'type' | 'message' | 'expected'> & { readonly requirement?: unknown };

@@ -43,7 +43,7 @@ export class Leaving {
   ): Promise<LeaveResult> {
     const gone = this.#left.promise;
     expect(await engine.execute({ kind: 'leave', force }), 'departing');
-    // A later call without `force` does not undo an earlier one.
+    // Once set, `force` stays in effect for later calls.
     this.#isForced ||= force;
     const setAside = await Promise.race([gone, delay(timeoutMs, undefined, { ref: false })]);
     if (setAside !== undefined) return { status: 'left', setAside, waitingFor: [] };

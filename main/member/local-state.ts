@@ -29,7 +29,7 @@ export interface LocalStateInit {
 
 /** Delay between attempts to create a new store. */
 const RETRY_MS = 1_000;
-/** An archived store may hold the only copy of some writes. */
+/** Recovery instructions, because an archived store may hold the only copy of some writes. */
 const HOW_TO_READ =
   'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
 

@@ -59,7 +59,7 @@ export interface Member {
   stop(): Promise<void>;
 }
 
-// These relative paths hold both from `main/member/` and from the bundle in `dist/main/`.
+// These relative paths resolve correctly from both `main/member/` and the bundle in `dist/main/`.
 const PACKAGE_FILE = new URL('../../package.json', import.meta.url);
 const INTERFACE_DIR = fileURLToPath(new URL('../../dist/renderer', import.meta.url));
 
@@ -157,7 +157,7 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
   }
 }
 
-/** Applies `--create-team` or `--join`. They have no effect on a current member, but do on a removed one. */
+/** Applies `--create-team` or `--join`. Both are ignored if this device is in a team, but apply if it was removed. */
 async function enterTeam(
   desk: MemberBackend,
   options: StartOptions,

@@ -30,7 +30,8 @@ const STOP_DEADLINE_MS = 8_000;
 
 const log = openLog(process.env['RINGLEAF_LOG_LEVEL']);
 
-// Since Electron 37 a utility process only warns. A member with a broken invariant must stop, and the shell restarts it.
+// Exit on an unhandled rejection; since Electron 37 a utility process only warns. A member with a broken invariant must
+// stop, and the main process restarts it.
 process.on('unhandledRejection', (error) => {
   log('error', 'The member stops after an unexpected error.', { err: error });
   process.exit(1);

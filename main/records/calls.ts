@@ -50,7 +50,7 @@ import { parseSource } from '../shared/merge/json-source.ts';
 export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<AutoMerge, 'merge'> } };
 
 const KEYS_LIMIT_DEFAULT = 100;
-/** A value has up to 1 MiB, so this also limits a result to 64 MiB. */
+/** Maximum keys per call. Values are at most 1 MiB, so a result is at most 64 MiB. */
 const NAMED_KEYS_MAX = 64;
 /** Time limit for skipping empty pages. */
 const EMPTY_PAGES_MS = 5_000;

@@ -43,11 +43,11 @@ type Done = (isOne: boolean) => void;
 type Job = (next: () => void) => void;
 type Get = Extract<Command, { readonly kind: 'get' }>;
 
-/** Delay before the first owner's turn. A window that has the key open merges within this time. */
+/** Delay before the first owner tries to merge. A window that has the key open merges within this time. */
 const FIRST_MS = 2_000;
-/** Delay between the turns of two owners. */
+/** Owners try to merge a conflict one after another, this far apart. */
 const TURN_MS = 3_000;
-/** Only this many owners take a turn. The periodic scan finds any conflict that they miss. */
+/** Only this many owners try to merge a conflict. The periodic scan finds any conflict that they miss. */
 const TURNS_MAX = 8;
 /** The periodic scan finds conflicts that predate this start or the bucket's setting. */
 const LOOK_AFTER_MS = 15_000;

@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const POLL_MS = 100;
-/** A build takes seconds, but minutes on a busy machine. */
+/** How long to wait for the lock. A build takes seconds, but minutes on a busy machine. */
 const WAIT_MAX_MS = 900_000;
 const NOTICE_AFTER_MS = 10_000;
 

@@ -16,7 +16,10 @@ const DATA_DIR = '.cache/dev';
 const VITE_CACHE = '.cache/vite';
 const MEMBER_FOLDERS = ['p2p', 'storage', 'main'];
 const MEMBER_SOURCE = /^(?:p2p|storage|main(?!\/(?:desktop|scripts)\/))\/.*\.ts$/;
-/** Vite serves these without a token. Its default, the whole project, would include the members' keys. */
+/**
+ * The only paths that Vite may serve, since it requires no token. Its default, the whole project, would expose the
+ * members' keys.
+ */
 const WINDOW_SOURCES = ['renderer', 'main/shared', 'p2p/write-id.ts', 'docs/guide', 'node_modules', VITE_CACHE];
 /** Saving several files at once causes only one restart. */
 const DEBOUNCE_MS = 200;

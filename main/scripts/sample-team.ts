@@ -42,7 +42,6 @@ export class SampleTeam {
     ];
   }
 
-  /** Starts the team that is stored in the folder, or creates it. */
   async open(): Promise<void> {
     console.log('Starting three members on this machine…');
     if (existsSync(this.#addressFile)) return this.restart();

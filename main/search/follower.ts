@@ -82,7 +82,7 @@ export class Follower {
 
   changed(bucket: string, key: string): void {
     this.#changes += 1;
-    // This is cheap, because the write has just computed the same reference.
+    // `keyRef` is cheap here, because the write has just computed it for the same key.
     const ref = keyRef(bucket, key, this.#init.partitions);
     if (this.#changed.size < CHANGED_MAX) this.#changed.set(ref.id, ref);
     else this.#isBehind = true;

@@ -133,7 +133,10 @@ export function openIndex(file: string): IndexCalls {
     }
     sums.fold(partition, leaf, hash);
   };
-  /** An error rolls back the whole transaction. The next comparison of leaves finds the lost keys. */
+  /**
+   * An error rolls back the whole transaction. The next comparison of Merkle leaves finds the keys that were not
+   * indexed.
+   */
   const inTransaction = (work: () => void): void =>
     watched(() => {
       try {

@@ -39,7 +39,7 @@ export interface SearchInit {
   readonly log: Log;
 }
 
-/** Outside the store's folder, so that the store can be archived or copied without it. */
+/** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
 const INDEX_DIR = 'search';
 /** The index opens after this delay or at the first query, to keep startup fast. */
 const OPENS_AFTER_MS = 10_000;

@@ -190,7 +190,7 @@ class PackedRows {
     this.#pending.push(row);
     for (const cell of row) this.#pendingChars += typeof cell === 'string' ? cell.length + 1 : 1;
     if (this.#pendingChars < BATCH_CHARS) return;
-    // The copy releases the rest of zlib's output buffer.
+    // Copy the result, so that zlib's larger output buffer can be freed.
     this.#batches.push(new Uint8Array(deflateRawSync(serialize(this.#pending), { level: constants.Z_BEST_SPEED })));
     this.#pending = [];
     this.#pendingChars = 0;

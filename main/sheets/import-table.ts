@@ -119,7 +119,7 @@ async function adjustToExisting(
     )
       continue;
     const named = await readNamed((name) => reach.read({ bucket, key: name }), key, plainKey).catch(() => undefined);
-    // Each row reports the read error itself when it is imported.
+    // Ignore a failed read here; importing the row reports the error.
     if (named === undefined) return adjusted;
     const [stored] = named.read.siblings;
     const text = stored?.value === undefined ? '' : encodeValue(stored.value).value;

@@ -23,7 +23,7 @@ export { exportTable, withoutKeys } from './export-table.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-/** An import holds the file in memory several times: as rows, cells and records. */
+/** Limits memory use: an import holds the file several times, as rows, cells and records. */
 export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
 
 const ZIP = [0x50, 0x4b, 0x03, 0x04];

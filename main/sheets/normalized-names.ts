@@ -69,8 +69,8 @@ export async function normalizedNames(
 }
 
 /**
- * Finds the same rows, but only for the report. The search is bounded, so that a small import into a large bucket does
- * not wait for a full listing.
+ * Like `normalizedNames`, but with a bounded search, so that a small import into a large bucket does not wait for a
+ * full listing. The result is only reported.
  */
 export async function normalizedNamesForReport(
   engine: Engine,

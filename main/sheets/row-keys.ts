@@ -22,9 +22,9 @@ export interface KeyedRow extends TableRow {
   readonly isNumbered?: true;
   /** The column that supplied the key. */
   readonly namedBy?: Column;
-  /** The key to use if only it exists: `7` for a number that is displayed as `0007`. */
+  /** The unpadded key, such as `7` for a cell displayed as `0007`. Used if only that key exists. */
   readonly plainKey?: string;
-  /** The key is that of an existing record, and the cell has a reformatted version of it. */
+  /** True if the key belongs to an existing record and the cell holds a reformatted version of that key. */
   readonly isNormalized?: true;
 }
 

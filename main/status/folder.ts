@@ -21,7 +21,7 @@ export async function folderReport(dataDir: string): Promise<DoctorReport> {
  */
 export async function explainFolderError(dataDir: string, error: unknown): Promise<string> {
   const [finding] = placeFindings(await placeFacts(dataDir));
-  // A folder that could not be created is always missing, so that finding would not help.
+  // Skip the `folder-missing` advice: it does not help when the folder could not be created.
   const help = finding === undefined || finding.id === 'folder-missing' ? [] : [`${finding.title}.`, ...finding.todo];
   return [`${messageIn(error).replace(/\.$/, '')}.`, ...help].join(' ');
 }

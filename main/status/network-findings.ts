@@ -294,7 +294,10 @@ function describeDial(name: string, dial: DialFact | undefined): Phrase {
     : t.phrase('dialAtSeen', { subject, addresses: nameList(addresses) });
 }
 
-/** The failure detector marks every member as heard at startup, so a contact of that age proves nothing. */
+/**
+ * The failure detector initializes every member's last contact to the startup time, so a contact that old is not a real
+ * one.
+ */
 function lastContact({ sinceMs }: NetworkFacts, { lastHeardMs }: MemberFact): Phrase {
   if (lastHeardMs === null) return t.phrase('noContact');
   return lastHeardMs > sinceMs - START_MS

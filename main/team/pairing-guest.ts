@@ -53,7 +53,7 @@ export class PairingGuest {
   }
 
   /**
-   * Starts pairing. Resolves when the words are ready to compare; pairing continues in the background.
+   * Starts pairing. Resolves when the verification words are ready; pairing continues in the background.
    * @param confirms If true, this device joins only after `confirm` is called.
    * @throws ApiError if pairing fails before the words are ready.
    */
@@ -109,9 +109,9 @@ export class PairingGuest {
     return this.poll();
   }
 
-  /** Records that the user confirmed the words. */
+  /** Records that the user confirmed the verification words. */
   confirm(): NeighboursInfo {
-    // Ignore a confirmation before the words exist. It may be a late click meant for the previous host.
+    // Ignore a confirmation until the verification words are shown. It may be a late click meant for the previous host.
     if (this.#asked?.state === 'comparing') {
       this.#asked = { ...this.#asked, toConfirm: false };
       this.#confirmed();
@@ -160,7 +160,7 @@ export class PairingGuest {
     });
     if (end.kind !== 'invited') throw failureOf(end);
     const reading = parts.readInvite(end.invite);
-    // The invite must come from the device whose words were compared.
+    // The invite must come from the device that the user verified.
     if (!reading.ok || reading.inviter !== neighbour.member)
       throw new ApiError('INVITE_REFUSED', t.phrase('hostAnswerInvalid'));
     await shown;

@@ -1,4 +1,7 @@
-/** The admitting side of pairing. It accepts requests for a limited time; the user compares the words and decides. */
+/**
+ * The admitting side of pairing. It accepts requests for a limited time; the user compares the verification words and
+ * decides.
+ */
 import { PairingGate } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';

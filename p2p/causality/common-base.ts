@@ -105,7 +105,10 @@ export function roundsOf(siblings: Round): readonly Round[] {
   return rounds;
 }
 
-/** A subset in which no two siblings share more history than the whole subset does. May be all of the siblings. */
+/**
+ * Returns the most closely related siblings: a subset in which no pair shares more history than the whole subset does.
+ * May be all of the siblings.
+ */
 export function closestOf(siblings: Round): Round {
   const contexts = siblings.map(({ seen }) => seen);
   const [more] = upperEntries(difference(seenTwice(contexts), commonTo(contexts)));

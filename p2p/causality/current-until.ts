@@ -32,7 +32,8 @@ export function currentUntil(
     successor !== undefined && replacedAt !== undefined && replacedAt < successor.writtenAt - SKEW_MAX_MS;
   if (successor !== undefined && !isBetween && hasKnownParents(successor, known)) return successor.writtenAt;
   const next = successor ?? later.at(-1);
-  // A device that was offline received both versions together and missed any in between.
+  // Trust `replacedAt` only if the next version arrived promptly. A device that was offline received both versions
+  // together and missed any in between.
   return next !== undefined && replacedAt !== undefined && next.writtenAt > replacedAt - PROPAGATION_MS
     ? replacedAt
     : undefined;

@@ -15,7 +15,7 @@
  */
 import { STAMP_MAX, stampOfWall } from './stamp.ts';
 
-/** Machines that use a time server differ by less than this. */
+/** The largest tolerated clock skew. Machines that use a time server stay within it. */
 export const SKEW_MAX_MS = 60_000;
 /** Twice the skew, so that setting the wall clock back by less than the skew does not discard an observed stamp. */
 const AHEAD_MAX_MS = 2 * SKEW_MAX_MS;

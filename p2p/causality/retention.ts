@@ -127,7 +127,7 @@ function thinned<Mark extends VersionMark>(
   const [first] = marks;
   const isOptional = (mark: Mark): boolean => mark !== first && !isRequired(mark);
   const kept: Mark[] = [];
-  // A version that arrived late, or a clock that was set back, puts the times out of order.
+  // Sort first: a version that arrived late, or a clock that was set back, puts the times out of order.
   for (const mark of marks.toSorted((a, b) => a.keptAt - b.keptAt))
     if (!isOptional(mark) || gapMs(kept.at(-1), mark) >= GAP_MIN_MS) kept.push(mark);
   for (let landmarks = 1 + kept.filter(isOptional).length; landmarks > LANDMARKS_MAX; landmarks -= 1) {
@@ -144,8 +144,8 @@ function gapMs(previous: VersionMark | undefined, { keptAt }: VersionMark): numb
 }
 
 /**
- * The version that was current at each disconnection, plus its successor, which the peer may have received without its
- * acknowledgement arriving here.
+ * Selects the version that was current at each disconnection from a peer. Also selects its successor, which the peer
+ * may have received even if no acknowledgement arrived.
  */
 function atDisconnections<Mark extends VersionMark>(
   marks: readonly Mark[],

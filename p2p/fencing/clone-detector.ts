@@ -31,9 +31,12 @@ import type { CollectionEpoch } from './collection-epoch.ts';
 import { SignedBoots } from './signed-boots.ts';
 
 const STARTS = HEARTBEATS_PER_BOOT / 2;
-/** Must exceed the pause between the other clone's connection attempts. */
+/** A clone counts as stopped after this much silence. Must exceed the pause between its connection attempts. */
 export const QUIET_MS = 60_000;
-/** Minimum interval between overtakes, so that each clone keeps seeing the other's heartbeats. */
+/**
+ * Minimum interval between raising our heartbeat above a clone's, so that each clone keeps seeing the other's
+ * heartbeats.
+ */
 const OVERTAKE_EVERY_MS = 20_000;
 /** Most other boots to track. In practice there are only a handful. */
 const OTHERS_MAX = 16;
@@ -54,7 +57,10 @@ export class CloneDetector {
   #offset = 0;
   /** The part of the offset that is justified by this member's own signatures. */
   #knownOffset = 0;
-  /** For each other boot, by nonce: its latest heartbeat, and our heartbeat when we overtook it. */
+  /**
+   * For each other boot of this member, by nonce: its latest heartbeat, and our heartbeat when we raised it above that
+   * boot's.
+   */
   readonly #others = new Map<string, { latest: number; passedAt: number }>();
   #copySeenMs: number | undefined;
   #overtakenMs: number | undefined;

@@ -53,7 +53,7 @@ export class CollectionEpoch {
   minEpoch = 0;
   /** The store was copied or restored, and has not been checked against the team since. */
   wasRestored = false;
-  /** Called when the state becomes `sure`. */
+  /** Called when this store is confirmed not to have missed a tombstone collection (state `sure`). */
   onSure: () => void = () => undefined;
   readonly proofs: SignedEpochs;
   readonly ownWrites: OwnWrites;
@@ -64,7 +64,7 @@ export class CollectionEpoch {
   #rising = 0;
   /** The latest boot, by the store's count, in which the state became `sure`. */
   #settledBoots = 0;
-  /** The `minEpoch` that each peer reported while this store was not sure. */
+  /** The `minEpoch` that each peer reported before this store reached the `sure` state. */
   readonly #peerMinEpochs = new Map<MemberId, number>();
   /** When each peer began reporting a `minEpoch` above our epoch without our signature. */
   readonly #unsigned = new Map<MemberId, number>();
@@ -101,7 +101,7 @@ export class CollectionEpoch {
     if (this.#state === 'blank') this.flush();
   }
 
-  /** Call when the roster is loaded or may have changed. The only member of a team is always sure. */
+  /** Call when the roster is loaded or may have changed. The only member of a team is always in the `sure` state. */
   settle(): void {
     this.ownWrites.settle();
     if (this.isSure || this.#state === 'behind') return;
@@ -133,13 +133,14 @@ export class CollectionEpoch {
     this.#catchUp(from, minEpoch);
     if (this.isSure) return;
     this.#peerMinEpochs.set(from, minEpoch);
-    // If no member is sure, the most advanced store defines the team's state.
+    // If no member is in the `sure` state, the store with the highest epoch defines the team's state.
     const isLatest = this.#team.peers().every((peer) => (this.#peerMinEpochs.get(peer) ?? Infinity) <= this.readEpoch);
     if ((isSure && minEpoch <= this.readEpoch) || isLatest) this.#becomeSure();
   }
 
   /**
-   * Raises our epoch if the team collected without knowing this member. Otherwise peers would reject our data forever.
+   * Raises our epoch if the team collected tombstones without knowing this member. Peers would otherwise reject our
+   * data forever.
    */
   #catchUp(from: MemberId, minEpoch: number): void {
     if (minEpoch <= this.readEpoch || this.#state === 'blank') {
@@ -156,7 +157,7 @@ export class CollectionEpoch {
     });
   }
 
-  /** Whether an object with this read epoch predates a collection sealed here. */
+  /** Whether an object with this read epoch was read before the last tombstone collection that this member sealed. */
   isBefore(readEpoch: number): boolean {
     return readEpoch < this.minEpoch;
   }

@@ -69,12 +69,12 @@ export class OwnWrites {
     if (!isNamed) this.#persist();
   }
 
-  /** Records contact with a sure peer that accepts this store's epoch. */
+  /** Records contact with an up-to-date (`sure`) peer that accepts this store's epoch. */
   recordContact(member: MemberId): void {
     this.#lastAtContact.set(member, this.#last);
   }
 
-  /** Called every gossip round. Closes the stored row when that is due. */
+  /** Called every gossip round. When due, replaces the open-ended stored range with one that ends at the last write. */
   settle(): void {
     const isDue = this.#isOpen && this.#kernel.now.nowMs - this.#persistedMs >= PERSIST_EVERY_MS;
     if (!isDue || ![...this.#lastAtContact.values()].includes(this.#last)) return;

@@ -39,7 +39,10 @@ const SOURCES_AT_ONCE = 3;
 const PARTITIONS_AT_ONCE = 64;
 /** Retry delay for a source that is itself still fetching the partition. */
 const RETRY_PARTIAL_MS = 5_000;
-/** Retry delay for a source that failed to deliver. It spans a poll, so that another source gets a turn. */
+/**
+ * Retry delay for a source that failed to deliver. It is longer than the poll interval, so that another source is tried
+ * first.
+ */
 const ASK_OTHERS_MS = 2 * WORK_EVERY_MS;
 /** Replaces `ASK_OTHERS_MS` for a partition with keys that this disk has no space for. */
 const ASK_WHILE_LOW_MS = 60_000;
@@ -53,7 +56,7 @@ export interface Transfer {
   readonly partitions: number;
 }
 
-/** A key's owners before this member became one. */
+/** A key's owners before this member became an owner. */
 export interface FormerOwners {
   readonly members: readonly MemberId[];
   /** How many of them together have every acknowledged write. */
@@ -227,8 +230,8 @@ export class PartitionFetcher {
   }
 
   /**
-   * Whether a store that started empty and alone has found a team whose members are already up. Those members did not
-   * just join, so this device must have lost its data.
+   * Whether this store started empty, with no peers, and then found a team whose members are already up. Those members
+   * did not just join, so this device must have lost its data.
    */
   #isForgotten(before: PlacementSnapshot): boolean {
     return (
@@ -297,7 +300,7 @@ export class PartitionFetcher {
             event: { kind: 'transfer', peer, partitions: outcomes.length, keys: result.repaired },
           });
           this.#settle();
-          // Otherwise the next poll retries the missing partitions.
+          // Continue immediately if this transfer made progress. If not, the next poll retries the missing partitions.
           if (isComplete && outcomes.some(({ isTaken }) => isTaken)) this.work();
         },
       );
@@ -372,8 +375,8 @@ export class PartitionFetcher {
       const { placement: current, pendingPlacement: pending, self, roster } = this.#team;
       // With no known peers, "nothing to fetch" cannot be distinguished from "no source known yet".
       if (roster.all().length <= 1) return;
-      // If all known peers are gone, the store stays new, so that it fetches everything from any members it discovers
-      // later.
+      // Clear `isNew` only if the ring has other members. Until then, the store must fetch everything from any member
+      // it discovers.
       if (ringOf({ current, pending }).members.some(({ member }) => member !== self)) {
         this.#isNew = false;
         this.#isUnsaved = true;

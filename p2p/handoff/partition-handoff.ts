@@ -32,7 +32,7 @@ import type { VersionOffers } from './version-offers.ts';
 const PARTITIONS_AT_ONCE = 16;
 const READS_AT_ONCE = 16;
 const DROPS_AT_ONCE = 32;
-/** Handoff interval while leaving. Otherwise `exchangeIntervalMs` applies. */
+/** Handoff interval while this member is leaving; replaces `exchangeIntervalMs`. */
 const LEAVING_EVERY_MS = 1_000;
 
 export interface PartitionHandoffParts {
@@ -124,7 +124,7 @@ export class PartitionHandoff {
   #advanceDeparture(isGiven: boolean): void {
     const { departures } = this.#parts;
     if (!isGiven) {
-      // Offline owners miss the versions replaced in the meantime, so the offer must be repeated.
+      // Offer the versions again later, because offline owners miss those replaced in the meantime.
       this.#offeredTo = undefined;
       departures.lacking = [...this.#lacking];
       departures.open();
@@ -139,8 +139,8 @@ export class PartitionHandoff {
   }
 
   /**
-   * Runs before the member stops accepting writes, because it takes longer than clients wait. Versions replaced after
-   * this point are seen by the other owners too.
+   * Offers earlier versions to the new owners. Runs while the member still accepts writes, because it takes longer than
+   * clients wait. The other owners also see any version replaced later.
    */
   #offerVersions(done: () => void): void {
     const view = this.#team.placementHash();
@@ -308,7 +308,8 @@ export class PartitionHandoff {
     const { scope, noted, outcomes } = batch;
     const owners = this.#ownersOf(scope, partition);
     const compared = owners.map((owner) => outcomes.get(partition)?.get(owner));
-    // Keep a copy that was or may yet be acknowledged for longer than its request can run.
+    // Keep the partition until any write to it has timed out, because that write may count this copy towards its
+    // quorum.
     const { requestTimeoutMaxMs, requestTimeoutMs } = this.#kernel.config;
     const isQuiet = this.#parts.trees.quietMs(partition) >= requestTimeoutMaxMs + requestTimeoutMs;
     if (owners.length === 0 || this.#isOurs(partition, copiesOf(scope)) || !isQuiet || compared.includes(undefined)) {

@@ -34,7 +34,7 @@ export class VersionOffers {
     this.#kernel = kernel;
     this.#team = team;
     this.#versions = versions;
-    // Probe patiently: mistaking a busy owner for an older release would lose the leaving member's versions.
+    // Keep repeating the probe: mistaking a busy owner for an older release would lose the leaving member's versions.
     this.#peers = new SupportProbe(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: PROBE_EVERY_MS });
   }
 

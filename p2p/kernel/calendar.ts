@@ -18,7 +18,7 @@ import type { Now } from './events.ts';
 
 /** The meta row that persists the date across restarts. */
 export const CALENDAR_ROW = 'self/calendar';
-/** Short, so that the date also advances for users who run the app only for minutes at a time. */
+/** The interval is short, so that the date also advances for users who run the app only for minutes at a time. */
 const PERSIST_EVERY_MS = 5 * 60_000;
 
 /** The parts of the kernel that the calendar uses. */

@@ -308,7 +308,7 @@ export interface ImportOutcome {
   readonly kind: 'imported';
   readonly written: number;
   readonly present: number;
-  /** Replaced since the backup by writes that had seen them. */
+  /** The number of backed-up siblings that later writes have replaced. */
   readonly superseded: number;
   /** Last-writer-wins only: edited in the backup file, but no later than the stored value. */
   readonly changed: number;

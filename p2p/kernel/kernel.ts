@@ -238,7 +238,7 @@ export class Kernel {
       pending.done(isOverloaded ? undefined : reply, isOverloaded);
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
-      // Continuations decode before any side effect, so a malformed reply can be treated as no reply.
+      // Reply handlers decode before any side effect, so a malformed reply can be treated as no reply.
       this.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
       pending.done(undefined, false);
     }

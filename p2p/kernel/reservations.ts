@@ -24,7 +24,7 @@ export class Reservation {
   readonly #loads: readonly Usage[];
   readonly #freed: () => void;
   #bytes = 0;
-  /** Starts with one hold, for the reply. */
+  /** Reference count. Starts at 1, for the pending reply. */
   #holds = 1;
 
   /**
@@ -91,7 +91,10 @@ export class Reservations {
     };
   }
 
-  /** Wraps any other continuation. It runs as part of the request, but does not hold the reservation while waiting. */
+  /**
+   * Wraps a callback so that it runs as part of the current request, without keeping the reservation alive while it
+   * waits.
+   */
   bound<Given extends unknown[]>(done: (...given: Given) => void): (...given: Given) => void {
     const reservation = this.#current;
     return reservation === undefined ? done : (...given) => this.within(reservation, () => done(...given));

@@ -28,7 +28,7 @@ export interface WriteEvidence {
   }[];
   /** Owners that did not acknowledge. `not asked` means down or unreachable. */
   readonly missing: readonly { readonly member: MemberId; readonly reason: 'not asked' | 'no answer yet' | 'failed' }[];
-  /** During a ring change: the same counts for the key's pending owners. */
+  /** During a ring change, the required and received acks of the key's pending owners. */
   readonly nextOwners?: { readonly needed: number; readonly acks: number };
 }
 
@@ -75,12 +75,12 @@ export type TraceEvent =
   | { readonly kind: 'reaped'; readonly keys: number }
   /** This store missed a tombstone collection and is being archived. */
   | { readonly kind: 'behind' }
-  /** A clone of this member is running, until `alone-again`. */
+  /** A clone of this member is running. `alone-again` reports that the clone has stopped. */
   | { readonly kind: 'copied'; readonly reason: string }
   | { readonly kind: 'alone-again' }
-  /** A record failed its checksum, and is not served until `mended`. */
+  /** A record failed its checksum, and is not served until it is repaired (the `mended` event). */
   | { readonly kind: 'damaged'; readonly key: string }
   | { readonly kind: 'mended'; readonly key: string }
-  /** A scrub pass finished; `records` is the total checked since startup. */
+  /** A full scrub finished; `records` is the total checked since startup. */
   | { readonly kind: 'scrubbed'; readonly records: number }
   | { readonly kind: 'store-failed'; readonly message: string };

@@ -75,7 +75,7 @@ export interface Host {
   forget(address: string): void;
   /**
    * Announces this member to nearby devices and accepts their pairing requests.
-   * @returns A function that stops both.
+   * @returns A function that stops announcing and accepting.
    */
   acceptPairing(offer: Offer, desk: PairingApprover): Promise<() => Promise<void>>;
   stop(): Promise<void>;
@@ -390,7 +390,7 @@ function forget({ dialler, encounters }: Pick<ReachParts, 'dialler' | 'encounter
   encounters.forget(byHand(address));
 }
 
-/** Otherwise libp2p's peer store would keep an entry for every non-member that ever connected. */
+/** Removes a non-member from libp2p's peer store, which would otherwise keep every peer that ever connected. */
 async function forgetStranger(node: RingleafNode, connection: Connection, gate: Gate): Promise<void> {
   if (gate.isMember(connection.remotePeer.toString())) return;
   await node.peerStore.delete(connection.remotePeer).catch(() => undefined);

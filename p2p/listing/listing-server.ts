@@ -24,7 +24,7 @@ export type AnswersFor = readonly { readonly n: number; readonly partitions: Uin
 
 export interface RangePage {
   readonly rows: readonly Row[];
-  /** There are rows after the last one. */
+  /** True if more rows follow this page. */
   readonly isMore: boolean;
   /** Absent if the page covers everything that the member owns in the requester's view. */
   readonly answersFor: AnswersFor | undefined;

@@ -26,7 +26,7 @@ export interface ScanRequest {
   readonly classes: readonly BucketClass[];
   /** Query every online member, to include keys that only a fallback has. */
   readonly isThorough: boolean;
-  /** This device has all the data, so peers are queried only if its disk does not respond. */
+  /** If true, this device has all the data, and peers are queried only if the local disk does not respond. */
   readonly isOwn: boolean;
   readonly query: (after: RowName | undefined, limit: number) => RangeQuery;
   readonly after: RowName | undefined;
@@ -37,7 +37,8 @@ export interface ScanRequest {
   /** Whether the key must be read even if all replicas agree, because the index row is inconclusive. */
   readonly isOpen: (row: Row) => boolean;
   /**
-   * Whether a row missing on a responding owner casts doubt on it. Otherwise it is assumed not to have replicated yet.
+   * If true, a row is doubtful when a responding owner lacks it. If false, the row is assumed not to have replicated
+   * yet.
    */
   readonly mustBeOnAllOwners: boolean;
   readonly respond: (page: ScanPage) => void;

@@ -20,9 +20,14 @@ import { readStatement, writeStatement } from './statement.ts';
 
 /** Finding another key with a listed hash takes 2^128 attempts. */
 const HASH_BYTES = 16;
-/** Keeps a removal small enough to travel with a record. Beyond this, only dates decide. */
+/**
+ * Keeps a removal small enough to be sent with a member record. With more admissions, they are judged by date alone.
+ */
 export const ADMITTED_MAX = 256;
-/** Longest path to the founder. For signers further away, only dates decide. */
+/**
+ * Maximum length of the admission chain from a signer to the founder. With a longer chain, admissions are judged by
+ * date alone.
+ */
 export const PATH_MAX = 8;
 
 /**

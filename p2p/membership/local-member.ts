@@ -65,7 +65,7 @@ export type Naming = Pick<OwnProfile, 'name' | 'person'>;
 /** This member's membership status. */
 export interface MembershipState {
   readonly status: MemberStatus;
-  /** This member's removal. Also `undefined` if it is out because its inviter had been removed. */
+  /** This member's removal, if any. `undefined` if the member is excluded only because its inviter had been removed. */
   readonly removal: Removal | undefined;
   /** Number of connected members. */
   readonly connected: number;

@@ -110,7 +110,7 @@ export class Partings {
     if (parted === undefined) this.#parted.delete(member);
     else this.#parted.set(member, parted);
     this.#times = undefined;
-    // No row is needed: without one, a restart assumes that the member was online.
+    // Skip the write: if a member has no row, a restart assumes that it was online.
     if (parted?.returnedMs !== undefined && !this.#stored.has(member)) return;
     if (this.#unsaved.size === 0) this.#kernel.after(SAVED_AFTER_MS, () => this.#save());
     this.#unsaved.add(member);

@@ -53,7 +53,7 @@ export class PlacementUpdater {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'ring', version: ring.version, members: up.length } });
   }
 
-  /** Takes a token, or schedules a retry for when one is available. */
+  /** Consumes a rate-limit token. If none is left, schedules a retry and returns false. */
   #mayChange(): boolean {
     const { nowMs } = this.#kernel.now;
     const earned = Math.floor((nowMs - this.#creditedMs) / CREDIT_EVERY_MS);

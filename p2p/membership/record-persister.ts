@@ -14,7 +14,8 @@ export class RecordPersister {
   #isWaiting = false;
 
   /**
-   * @param isChanging Whether these rows are being written elsewhere. A retry must not overwrite them with older data.
+   * @param isChanging Whether another write to these rows is in progress. A retry must not overwrite it with older
+   * data.
    */
   constructor(kernel: Kernel, isChanging: () => boolean) {
     this.#kernel = kernel;

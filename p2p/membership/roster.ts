@@ -167,8 +167,8 @@ export class Roster {
 }
 
 /**
- * Splits off the removal, so that the member's own statement can be verified first. Otherwise a founder removed by a
- * member it admitted would create a circular dependency.
+ * Splits off the removal, so that the member's own statement can be verified first. Verifying both together would be
+ * circular if the founder was removed by a member that it admitted.
  */
 function inParts(record: MemberRecord): readonly MemberRecord[] {
   return record.removal === undefined ? [record] : [{ ...record, removal: undefined, status: record.said }, record];

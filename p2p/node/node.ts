@@ -125,8 +125,8 @@ export class Node {
     this.core = new Core(init);
     const { kernel, team, fencing, peerStats } = this.core;
     const pace = { reads: new PartPacer(kernel, 2), writes: new PartPacer(kernel, 1) };
-    // Peers' parts get a separate pacer. With a shared one, two uploading members would each queue the other's copy
-    // behind their own part.
+    // File parts from peers get a separate pacer. With a shared pacer, two uploading members would each queue the
+    // other's part behind their own.
     this.peerLimiter = new PeerLimiter(kernel, new PartPacer(kernel, 1));
     const trees = new MerkleTrees(kernel, team);
     this.#merkleTrees = trees;
@@ -394,8 +394,8 @@ export class Node {
   }
 
   /**
-   * Whether the message belongs to an anti-entropy exchange. Replication of new writes does not, since it would keep a
-   * turn open forever.
+   * Whether the message belongs to an anti-entropy exchange. Replication of new writes is excluded, since it would keep
+   * the exchange from ever timing out.
    */
   #isOfExchange(message: Message): boolean {
     const given = message.kind === 'replicate-reply' ? this.core.kernel.pendingRequest(message.id) : message;
@@ -406,8 +406,8 @@ export class Node {
   }
 
   /**
-   * Whether the message delivers a hint for a key that all members own. Other peers have it too, and should wait their
-   * turn.
+   * Whether the message delivers a hint for a key that all members own. Other peers have the same hint, so only one
+   * should deliver at a time.
    */
   #isHint({ bucket, asPrimary, standsFor }: MessageOf<'replicate'>): boolean {
     const { team } = this.core;
@@ -458,8 +458,8 @@ export class Node {
   }
 
   /**
-   * Rejects a forwarded write that may have been buffered while this machine slept. Its sender has retried it
-   * elsewhere, and applying it now could resurrect a replaced value.
+   * Rejects a forwarded write that may have been buffered while this machine slept. The sender has retried the write on
+   * another member, and applying it now could resurrect a replaced value.
    */
   #forwarded(from: string, message: MessageOf<'forward-put'>, answer: Answer): void {
     const { detector, prober } = this.core.team;
@@ -469,8 +469,8 @@ export class Node {
   }
 
   /**
-   * Rejects data that was read before a sealed collection, because it was delayed or its store is behind. Gossip then
-   * updates the sender.
+   * Rejects data that was read before the last sealed tombstone collection, because the message was delayed or the
+   * sender's store is behind. Gossip then updates the sender.
    */
   #refuse(
     from: string,

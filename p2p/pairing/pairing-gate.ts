@@ -56,7 +56,10 @@ export class PairingGate {
     return undefined;
   }
 
-  /** Call before showing a device's words. Returns false if it has no session or was turned away. */
+  /**
+   * Call before showing a joining device's verification words. Returns false if the device has no session or was
+   * refused.
+   */
   show(joiner: MemberId): boolean {
     if (this.#turn?.joiner !== joiner || this.#turn.isTurnedAway) return false;
     this.#turn = { ...this.#turn, isShown: true };

@@ -17,8 +17,8 @@ export function quorumSize(spec: QuorumSpec | WriteQuorumSpec, copies: number): 
 }
 
 /**
- * The number of replies that overlaps every write quorum: R + W > N. This exceeds a majority if W is below one, as in
- * fully replicated folders.
+ * The number of replies that overlaps every write quorum: R + W > N. The result exceeds a majority if W is less than a
+ * majority, as in fully replicated folders.
  * @param copies min(n, machines).
  */
 export function overlapSize(w: WriteQuorumSpec, copies: number): number {

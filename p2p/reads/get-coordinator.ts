@@ -73,7 +73,7 @@ interface Get {
   readonly startedMs: number;
   /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** This is the retry after a failure caused by an outdated ring. */
+  /** True if this read is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
   /** A replica refused the request. */
   isRefused: boolean;
@@ -308,7 +308,10 @@ export class GetCoordinator {
     else this.#unreachable(get);
   }
 
-  /** Whether no acknowledged write can have been missed. A fallback's reply says nothing about the writes it lacks. */
+  /**
+   * Whether the replies must include every acknowledged write. A fallback that lacks a write does not prove that the
+   * write does not exist.
+   */
   #isSure(get: Get): boolean {
     const { tally, overlap } = get;
     if (this.#evidence(get) < tally.needed) return false;

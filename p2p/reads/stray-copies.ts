@@ -49,7 +49,7 @@ export function findStrayCopies(
   for (const member of waiting) {
     const id = kernel.request(member, 'quorum', query, (reply) => {
       if (!waiting.delete(member)) return;
-      // A copy read before a collection may contain a deleted value.
+      // A copy read before tombstone collection may contain a deleted value.
       const isUsable = reply?.kind === 'read-reply' && !reply.refused && !fencing.epoch.isBefore(reply.readEpoch);
       if (isUsable && reply.object !== undefined) found.push({ member, object: decodeObject(reply.object) });
       if (waiting.size === 0) finish();

@@ -27,7 +27,7 @@ import type { MerkleTrees } from './merkle-trees.ts';
 
 /** Partitions whose keys are compared together: bounds the memory of an exchange. */
 const PARTITIONS_AT_ONCE = 32;
-/** Retry interval while waiting for a turn, plus up to as much jitter. */
+/** Retry interval while either side is busy with another exchange. Jitter may double it. */
 const TURN_MS = 1_000;
 /** Retries for a user-requested repair, while the peer has another view or is busy with other exchanges. */
 const TRIES_MAX = 20;

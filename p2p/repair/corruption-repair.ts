@@ -31,7 +31,7 @@ export interface DamageCounts {
 export interface CorruptionRepairParts {
   readonly replica: Replica;
   readonly trees: MerkleTrees;
-  /** Called when a record is found damaged: own writes that it held may live on elsewhere. */
+  /** Called when a record is found damaged. Writes that this device made to it may still exist on other members. */
   readonly lost: () => void;
 }
 

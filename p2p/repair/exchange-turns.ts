@@ -11,7 +11,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
 
-/** A peer's turn expires after this much silence. */
+/** A peer's reservation expires after this much silence. */
 const SILENT_MS = 2_000;
 
 export class ExchangeTurns {
@@ -32,14 +32,14 @@ export class ExchangeTurns {
     return this.#peer !== undefined && this.#kernel.now.nowMs - this.#heardMs < SILENT_MS;
   }
 
-  /** Takes the turn for an exchange that the peer initiated. Returns false if busy. */
+  /** Reserves this member for an exchange that the peer initiated. Returns false if another exchange is running. */
   serve(peer: MemberId): boolean {
     if (this.isBusy && !(this.#peer === peer && this.#isServing)) return false;
     this.#take(peer, true);
     return true;
   }
 
-  /** Takes the turn for an exchange that we initiated. Returns false if another one is running. */
+  /** Reserves this member for an exchange that it initiates. Returns false if another exchange is running. */
   begin(peer: MemberId): boolean {
     const isBoth = this.#peer === peer && this.#isServing;
     if (this.isBusy && !(isBoth && this.#self < peer)) return false;
@@ -52,7 +52,7 @@ export class ExchangeTurns {
   }
 
   /**
-   * Extends the peer's turn when an exchange message arrives, unless the turn has expired.
+   * Renews the peer's reservation when an exchange message arrives, unless the reservation has expired.
    * @param isAnswer Whether the message is a reply. Replies from an initiating peer concern something else, such as a
    * hint.
    */

@@ -13,7 +13,10 @@ import { batchesOf } from '../kernel/batches.ts';
 import { LEAVES_PER_PARTITION } from '../ports.ts';
 
 export const LEAF_BYTES = 8;
-/** Near √1024, the usual number of partitions: groups and the roots of one group cost the same. */
+/**
+ * Near √1024, the root of the usual partition count, so that sending all group hashes costs as much as sending one
+ * group's roots.
+ */
 export const GROUPS_MAX = 32;
 export const EMPTY_ROOT = new Uint8Array(LEAF_BYTES);
 

@@ -52,7 +52,7 @@ export class MerkleServer {
   top(from: MemberId, { id, scope, view, top }: MessageOf<'tree-top'>, answer: Answer): void {
     const reply = { kind: 'tree-top-reply', id, groups: new Uint8Array() } as const;
     if (this.#fencing.clones.isStale) {
-      // A stale store must not serve its keys, since they may have been deleted elsewhere.
+      // A stale store must not serve its keys, since other members may have deleted them.
       answer({ ...reply, verdict: 'other-view' });
       return;
     }

@@ -29,7 +29,7 @@ const BUSY_SLOWDOWN = 4;
 /** Pages between checkpoints, and thus the most that a restart repeats. */
 const CHECKPOINT_EVERY = 60;
 export const SCRUB_ROW = 'self/scrub';
-/** Sentinels for the stored finish time: no pass has finished yet, or none since rows were lost. */
+/** Sentinels for the stored finish time: no scrub has finished yet, or none since rows were lost. */
 const [NEVER, LOST] = [-1, -2];
 
 export interface ScrubParts {
@@ -39,7 +39,7 @@ export interface ScrubParts {
 }
 
 export class Scrub {
-  /** Wall time (ms) at which the last pass finished, if any has. */
+  /** Wall time (ms) at which the last full scrub finished, if any has. */
   finishedMs: number | undefined;
   /** Records checked since startup. */
   records = 0;
@@ -78,7 +78,10 @@ export class Scrub {
     this.#later(isDue ? scrubIntervalMs : scrubRestMs - rested);
   }
 
-  /** Starts a new pass to find lost rows. This is persisted, since the pass may outlast the process. */
+  /**
+   * Restarts the scrub from the beginning to find lost rows. The restart is persisted, since a scrub may outlast the
+   * process.
+   */
   restart(): void {
     [this.#place, this.finishedMs] = [undefined, undefined];
     this.#checked = new Set();

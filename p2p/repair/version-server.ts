@@ -61,7 +61,7 @@ export class VersionServer {
         );
       },
       () => {
-        // The peer answers our offer only after fetching these, so this counts as progress.
+        // The peer answers our offer only after fetching these versions, so its fetch counts as progress on the offer.
         if (versions.length > 0) this.#kernel.recordProgress(from);
         respond(
           isWhole || versions.length > 0 ? { kind: 'versions-reply', id, versions, isWhole, readEpoch } : undefined,

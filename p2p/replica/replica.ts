@@ -97,7 +97,7 @@ const NO_SPACE: CommitResult = {
 
 export interface ReplicaEvents {
   readonly changed: (partition: PartitionId) => void;
-  /** A record here is lost: own writes that it held may live on elsewhere. */
+  /** Called when a local record is lost. Writes that this device made to it may still exist on other members. */
   readonly damaged: (ref: KeyRef) => void;
   /**
    * A key was dropped, so our own writes to it survive only on its owners. `seen` is `undefined` if the record was
@@ -127,7 +127,7 @@ export class Replica {
     this.#on = on;
   }
 
-  /** Keys with a mutation in flight, and mutations that wait their turn. */
+  /** Counts the keys with a mutation in flight, and the mutations queued behind them. */
   load(): { readonly lockedKeys: number; readonly queuedMutations: number } {
     let queuedMutations = 0;
     for (const { waiting } of this.#queues.values()) queuedMutations += waiting.length;
@@ -144,7 +144,7 @@ export class Replica {
     this.#run(mutation);
   }
 
-  /** Merges another replica's object, unless it was read before a sealed collection. */
+  /** Merges another replica's object, unless it was read before the last sealed tombstone collection. */
   merge(
     ref: KeyRef,
     bytes: Uint8Array,
@@ -172,7 +172,7 @@ export class Replica {
     });
   }
 
-  /** Adds earlier versions to an existing key, unless they were read before a sealed collection. */
+  /** Adds earlier versions to an existing key, unless they were read before the last sealed tombstone collection. */
   keepVersions(
     ref: KeyRef,
     earlier: readonly AddedVersion[],

@@ -31,7 +31,10 @@ export function storedBackups(
   };
 }
 
-/** Also removes the omitted siblings from the context. Otherwise an import would treat them as replaced. */
+/**
+ * Keeps only the siblings that `isPart` selects. The others are also removed from the context, or an import would treat
+ * them as replaced.
+ */
 function partOf({ context, siblings }: KeyObject, isPart: (dot: Dot) => boolean): KeyObject {
   const others = siblings.filter(({ dot }) => !isPart(dot));
   return {

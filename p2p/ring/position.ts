@@ -57,7 +57,7 @@ export function arcOf(
   return { partition: Math.floor(arc / LEAVES_PER_PARTITION), leaf: arc % LEAVES_PER_PARTITION };
 }
 
-/** Where a partition's arc ends: its preference list starts there. */
+/** Returns the ring position at which a partition ends and its preference list starts. */
 export function partitionEnd(partition: PartitionId, partitions: number): bigint {
   return (((BigInt(partition) + 1n) * RING_SIZE) / BigInt(partitions)) % RING_SIZE;
 }

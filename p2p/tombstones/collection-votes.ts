@@ -201,8 +201,8 @@ export class CollectionVotes {
   }
 
   /**
-   * `isGone` is also true if the key did not exist. While the vote stands, a record damaged since the check is still
-   * the tombstone, and is dropped too: no peer would have a copy to repair it from.
+   * `isGone` is also true if the key did not exist. As long as this member's vote is valid, a record damaged since the
+   * vote must be the tombstone, and is dropped too: no peer would have a copy to repair it from.
    */
   dropKey(ref: KeyRef, hash: Uint8Array, done: (isDropped: boolean, isGone: boolean) => void): void {
     const isKept = (): boolean => !this.#votes.has(ref.id);
@@ -270,7 +270,7 @@ export class CollectionVotes {
   }
 
   /**
-   * In a last-writer-wins bucket, later local writes must be stamped above the tombstone, which may survive elsewhere
+   * In a last-writer-wins bucket, later local writes must be stamped above the tombstone, which other members may keep
    * for a while.
    */
   #isPast({ bucket }: KeyRef, stamp: number): boolean {

@@ -54,7 +54,7 @@ const imported = struct({
 const factName = text(limits.FACT_NAME_BYTES);
 /** `isLost` marks a rumour: a peer lost its connection to `member` at this heartbeat. */
 const news = struct({ member, heartbeat: uint(bounds.HEARTBEAT_MAX), boot, isLost: flag });
-/** `raised`, `minEpoch` and `isSure` are the sender's collection state (`fencing/collection-epoch.ts`). */
+/** `raised`, `minEpoch` and `isSure` are the sender's tombstone collection state (`fencing/collection-epoch.ts`). */
 const beat = {
   heartbeat: uint(bounds.HEARTBEAT_MAX),
   boot,
@@ -306,7 +306,7 @@ export const messages = {
     isPassedOn: flag,
     signature: optional(bytes(bounds.SIGNATURE_BYTES_MAX)),
   }),
-  /** Members' signed collection epochs. */
+  /** Members' signed tombstone collection epochs. */
   'gossip-raised': gossip(63, {
     proofs: list(struct({ member, epoch, signature: bytes(bounds.SIGNATURE_BYTES_MAX) }), limits.PROOFS_IN_MESSAGE),
   }),

@@ -17,7 +17,7 @@ import type { Refusal } from '../kernel/commands.ts';
 import type { ActorId, Dot, KeyRef } from '../types.ts';
 import type { DotAllocator } from './dot-allocator.ts';
 
-/** The same length as real actors. */
+/** Equals the length of a real actor id. */
 const ACTOR_BYTES = 8;
 const PURPOSE = 'ringleaf foreign actor';
 
@@ -25,7 +25,7 @@ export interface Seen {
   readonly seen: CausalContext;
   /** The latest stamp that the client saw, or 0. */
   readonly seenStamp: number;
-  /** The newest writes with ids that `seen` covers, as its token tells. */
+  /** The newest writes with ids that `seen` covers, as listed in the client's token. */
   readonly seenWrites: readonly ReplacedWrite[];
 }
 

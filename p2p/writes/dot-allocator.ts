@@ -35,7 +35,7 @@ export class DotAllocator {
 
   /**
    * Calls `then` with a fresh counter, usually immediately, in order of the calls.
-   * @returns A function that cancels the wait. Otherwise a full disk would hold the request's reservation forever.
+   * @returns A function that cancels the wait, so that a full disk cannot hold the request's reservation forever.
    */
   ready(then: (counter: number) => void): () => void {
     if (this.#leasedThrough - this.#next < this.#kernel.config.dotLease / 2) this.#lease();

@@ -342,7 +342,8 @@ export class PutCoordinator {
         put.request.respond(refusal);
       else this.#begin({ ...put.request, timeoutMs }, put);
     };
-    // Retry only if the write is stored locally. Otherwise only peers know what became of it.
+    // Retry only if the write is stored locally. Without a local copy, this member cannot determine whether the write
+    // took effect.
     const isKept = put.tally.hasAnswered(this.#team.self);
     put.isTriedAgain =
       refusal.kind === 'unreachable' && isKept && retryOnRingChange(this.#kernel, this.#team, put, again);
@@ -386,7 +387,8 @@ export class PutCoordinator {
   #hintMissed(put: Put): void {
     const object = put.changed?.bytes;
     const isKeptHere = put.tally.hasAnswered(this.#team.self);
-    // An object read before a collection must not outlive it. Anti-entropy delivers the current state instead.
+    // An object read before tombstone collection may contain a deleted value, so store no hint. Anti-entropy delivers
+    // the current state instead.
     if (object === undefined || !isKeptHere || this.#fencing.epoch.isBefore(put.readEpoch)) return;
     const others = put.tally.answered().filter(({ member }) => member !== this.#team.self);
     const covered = new Set(others.map(({ standsFor }) => standsFor));

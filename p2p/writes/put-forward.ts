@@ -26,7 +26,7 @@ interface Forwarding {
   readonly startedMs: number;
   /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** This is the retry after a failure caused by an outdated ring. */
+  /** True if this write is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
   /** A primary refused the write without storing it. */
   isRefused: boolean;

@@ -36,7 +36,7 @@ export interface Put {
   readonly startedMs: number;
   /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** This is the retry after a failure caused by an outdated ring. */
+  /** True if this write is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
   /** The first attempt's result, so that the retry remains the same write. */
   readonly tried: Pick<Put, 'dot' | 'changed' | 'readEpoch'> | undefined;

@@ -40,7 +40,7 @@ export function commandsOf(app: CommandApp, pairingHost: Pick<PairingHost, 'open
 
 function screens({ router }: CommandApp, open: string): readonly Command[] {
   return ALL_SCREENS.flatMap(({ screen, takes, label }): readonly Command[] => {
-    // Only a screen that requires a bucket gets the open one.
+    // Pass the open bucket only to screens that require a bucket.
     const route = routeTo(screen, takes === 'bucket' ? open : '');
     if (label === null || route === null) return [];
     return [

@@ -80,11 +80,14 @@ export function connect(): Client {
       currentState = state;
       if (state !== 'open') rejectAll(pending, unreachable);
       for (const handler of stateHandlers) handler(state);
-      // Later calls need fresh results.
+      // Once the connection state changes, calls must not reuse the preconnect responses.
       preconnectIds.clear();
     },
   });
-  /** Ids of the preconnect's requests, by call and parameters. The first identical call reuses the pending response. */
+  /**
+   * Ids of requests sent during preconnect, keyed by call and parameters. The first identical call reuses the pending
+   * response.
+   */
   const preconnectIds = new Map(
     connection.sentEarly.map(({ id, call: name, params }) => [signatureOf(name, params), id]),
   );

@@ -3,7 +3,7 @@ import type { Layer, MemberInfo, Severity } from '../../main/contract/index.ts';
 import { formatDuration } from '../ui/time.ts';
 import { t } from './messages.ts';
 
-/** The same threshold that the doctor uses. */
+/** Must match the doctor's threshold for a wrong clock. */
 const CLOCK_OFF_MS = 60_000;
 const CLOCK_SAME_MS = 1_000;
 

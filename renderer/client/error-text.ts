@@ -3,7 +3,7 @@ import { languageTag, translate } from '../../main/shared/i18n/translator.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { t } from './messages.ts';
 
-/** These codes have many causes, which only the member's English message tells apart. */
+/** Error codes with many possible causes. Only the member's English message identifies the cause. */
 const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
   'BAD_REQUEST',
   'FORBIDDEN',

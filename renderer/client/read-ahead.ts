@@ -1,6 +1,6 @@
 /**
- * Prefetches a record on mouse-down, so that it has arrived when the click opens it. A click takes about 80 ms, the
- * read less.
+ * Prefetches a record on mouse-down, so that it has arrived when the click opens it. A click takes about 80 ms, which
+ * is longer than a read.
  */
 import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import type { Client } from './client.ts';

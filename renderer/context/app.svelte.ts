@@ -262,7 +262,10 @@ export class App {
     if (this.buckets?.includes(bucket) !== true) await this.client.beginBucket({ bucket });
   }
 
-  /** Prefetches the bucket in the URL. Without one, the list fetches its rows once the folders are known. */
+  /**
+   * Prefetches the bucket named in the URL. If the URL names none, the list fetches its rows once the folders are
+   * known.
+   */
   #prefetchFirstPage(): void {
     const { route } = this.router;
     if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.prefetch(this.client, route.bucket);

@@ -20,7 +20,7 @@ export class CreatedFolders {
     if (!this.all.includes(bucket)) this.all = [...this.all, bucket];
   }
 
-  /** After this, the folder is listed only while it has content. */
+  /** Stops listing the folder while it is empty. */
   async forget(bucket: string): Promise<void> {
     await this.#client.keepFolder({ bucket, isKept: false });
     this.all = this.all.filter((one) => one !== bucket);

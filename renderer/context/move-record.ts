@@ -44,7 +44,8 @@ export async function moveRecord(
   const copy = await copyRecord(client, from, to, options);
   const { read } = copy;
   const deletion = { ...from, context: read.context, writeId: newWriteId() };
-  // Only the response may have been lost. Retrying is safe, because the write id is the same.
+  // Retry once, since the deletion may have succeeded with its response lost. The unchanged write id makes the retry
+  // safe.
   await deleteWithFallback(client, deletion)
     .catch(() => deleteWithFallback(client, deletion))
     .catch((error: unknown) => rollBack(client, copy, error));

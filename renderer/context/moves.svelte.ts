@@ -104,7 +104,7 @@ export class Moves {
     [this.error, this.#isStopped, this.progress, this.#moving] = [null, false, { done: 0, of: 1 }, what];
     try {
       if (what.bucket === to.bucket && (what.keys !== undefined || what.key === to.key)) return true;
-      // Unsaved changes would otherwise be saved under the old title.
+      // Save first, or pending changes would be saved under the old title after the move.
       await this.#saveOpenTexts();
       const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
       const moves =
@@ -286,7 +286,7 @@ export class Moves {
     if (this.progress !== null) return this.#announce('info', t('moveBusy'), again(moved));
     [this.#isStopped, this.progress, this.#undoing] = [false, { done: 0, of: moved.length }, moved.map(({ to }) => to)];
     try {
-      // Unsaved changes would otherwise be saved under the new title.
+      // Save first, or pending changes would be saved under the new title after the undo.
       await this.#saveOpenTexts();
       // `stayed` holds the original moves, so that the undo can be retried.
       const { done: back, stayed, why } = await this.#moveAll(moved, (one) => this.#undoOne(one));

@@ -75,8 +75,8 @@ export async function relinkMoved(client: FollowClient, moved: readonly Moved[])
   for (const { renamed, naming } of named) {
     isPartial ||= !naming.isWhole;
     for (const { contentType, ...name } of naming.names) {
-      // Records link only to files. Skipping them otherwise avoids reading thousands of records that merely contain the
-      // title's words.
+      // JSON records link only to files, so skip them unless a file was renamed. This avoids reading thousands of
+      // records that merely contain the title's words.
       const mayLink =
         languageOf(contentType) === 'markdown' || (languageOf(contentType) === 'json' && isFileName(renamed.from.key));
       if (mayLink && !own.has(idOf(name)) && !isSameKey(name, renamed.to)) plan(name, { note: name, renamed });

@@ -224,7 +224,7 @@ export class TableChecks {
       replaceFile(this.#file, textOf(this.#state), this.hasLost);
       this.#isSaved = true;
     } catch {
-      // The disk is full. The next open starts at the same table as this one.
+      // The disk is full. The progress is not saved, so the next open checks the same tables again.
       this.#isSaved = false;
     }
   }

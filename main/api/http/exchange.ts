@@ -223,7 +223,8 @@ export function sendError(response: ServerResponse, error: unknown): void {
     response.end(bytes);
     return;
   }
-  // Ending now would reset the connection, and a client that is still sending would miss the response.
+  // Drain the request before ending the response. Ending now would reset the connection, and a client that is still
+  // sending would miss the response.
   response.write(bytes);
   request.once('end', () => response.end());
   discard(request);

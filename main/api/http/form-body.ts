@@ -10,7 +10,10 @@ export function refuseForm(contentType = ''): void {
     throw new ApiError('BAD_REQUEST', `The body is a form with a file in it. ${HOW}`);
 }
 
-/** `curl --data @FILE` strips line breaks, which turns a whole table into one row. @throws ApiError `BAD_REQUEST`. */
+/**
+ * Rejects a form body without line breaks. `curl --data @FILE` strips them, which turns a whole table into one row.
+ * @throws ApiError `BAD_REQUEST`.
+ */
 export function refuseOneLine(contentType = '', body: Uint8Array): void {
   const isOneLine = !body.includes(0x0a) && !body.includes(0x0d);
   if (isOneLine && essenceOf(contentType) === 'application/x-www-form-urlencoded')

@@ -9,7 +9,7 @@ export function filesToSpare(limit = openFilesLimit()): number {
 }
 
 function openFilesLimit(): number {
-  // Otherwise the report resolves the host names of open connections, which takes seconds.
+  // Without `excludeNetwork`, the report resolves the host names of open connections, which takes seconds.
   Object.assign(process.report, { excludeNetwork: true });
   const report: unknown = process.report.getReport();
   const limits = partOf(partOf(report, 'userLimits'), 'open_files');

@@ -43,7 +43,9 @@ type End = (reason: Dismissal) => void;
 const RETRY_MS = 15_000;
 /** Minimum interval for saving when a phone was last seen. */
 const SEEN_KEPT_MS = 10 * 60_000;
-/** The interval while a page stays open, so that the key is still valid after a power failure. */
+/**
+ * How often a key's last use is saved while its page stays open, so that the key is still valid after a power failure.
+ */
 const OPEN_KEPT_MS = 24 * 3_600_000;
 const form = v.object({
   teamId: v.nullable(v.string()),

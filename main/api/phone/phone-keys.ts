@@ -1,6 +1,6 @@
 /**
- * The phones' keys. A QR code carries a code that is kept in memory for ten minutes and can be exchanged for one key.
- * The phone stores the key, and the disk only its hash. A key expires after 30 days without use.
+ * Access keys for phones. A QR code carries a one-time code that is kept in memory for ten minutes and can be exchanged
+ * for a key. The phone stores the key; this device stores only its hash. A key expires after 30 days without use.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';

@@ -28,7 +28,7 @@ export interface PhoneKey {
 
 export interface PhoneServerInit {
   readonly host: string;
-  /** 0: the system picks one. */
+  /** Pass 0 to let the system choose a port. */
   readonly port: number;
   readonly serveFile: ServeFile;
   /** Exchanges a code for a key. Returns `undefined` if the code is unknown, used or expired. */

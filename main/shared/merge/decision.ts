@@ -83,12 +83,15 @@ export function decide(base: Cell | undefined, cells: readonly Cell[]): Verdict 
   return { state: 'choose', why: removed ? 'edited-removed' : 'changed-differently' };
 }
 
-/** The value with every version's change, whether or not a person has to confirm it. */
+/** Returns the value that combines every version's change, even if the user still has to confirm it. */
 export function joinedOf(verdict: Verdict): Cell | undefined {
   return verdict.state === 'auto' ? verdict.take : verdict.joined;
 }
 
-/** Leaves a verdict to the user, because the change depends on another version's change elsewhere. */
+/**
+ * Turns an automatic merge into a conflict, because the change depends on another version's change at a different
+ * position.
+ */
 export function interdependent(verdict: Verdict): Verdict {
   const joined = joinedOf(verdict);
   return joined === undefined ? verdict : { state: 'choose', why: 'interdependent', joined };

@@ -53,7 +53,10 @@ export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Li
   return applied(base, edits, above);
 }
 
-/** A line that differs only in its tick is certainly the same item, so ticking it is an edit of its own. */
+/**
+ * Lists one side's edits. Lines that differ only in their checkbox are treated as the same item, and the tick becomes a
+ * separate edit.
+ */
 function editsOf(base: Lines, side: Lines): readonly Edit[] {
   const compared = (line: string): string => unticked(bareLine(line));
   const edits: Edit[] = [];

@@ -1,6 +1,6 @@
 /**
- * The law that every automatic line merge must satisfy. A line is identified by its text and its ancestors (see
- * outline.ts), never by similarity or position.
+ * Checks three rules that every automatic line merge must satisfy. A line is identified by its text and its ancestors
+ * (see outline.ts), never by similarity or position.
  *
  * 1. Under each parent, a line occurs as often as in the base, plus the most copies that one version added, minus the
  *    most that one version removed. No line is lost, duplicated or moved under another heading.
@@ -16,7 +16,7 @@ import { contentOf, isTicked, Places } from './outline.ts';
 
 type Lines = readonly string[];
 
-/** The same kind of value for the base, each version and the result of a merge. */
+/** The inputs and the result of a merge. */
 export interface Merge<T> {
   readonly base: T;
   readonly versions: readonly T[];
@@ -26,7 +26,7 @@ export interface Merge<T> {
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
 const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
-/** The lines, normalized by `contentOf`, for which `result` breaks the law. */
+/** Returns the lines, normalized by `contentOf`, for which `result` breaks a rule listed at the top of this file. */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
   const distinct = new Map(
     versions.map((lines) => [

@@ -11,7 +11,7 @@
  * are aligned to the first sibling and nothing merges automatically.
  *
  * If the edits of a conflict touch without overlapping, it also carries their line-by-line merge (line-merge.ts). The
- * whole result is then checked against merge-law.ts, and regions that break the law are left to the user.
+ * whole result is then checked against merge-law.ts, and regions that fail the check are left to the user.
  *
  * Line endings are ignored, since an editor that writes CRLF would otherwise conflict on every line. The result uses
  * the base's line endings.
@@ -77,7 +77,9 @@ export function textIn(cell: Cell): string {
   return cell.is === 'value' && typeof cell.value === 'string' ? cell.value : '';
 }
 
-/** Merges versions of a text line by line; `undefined` if edits overlap or the result would break the law. */
+/**
+ * Merges versions of a text line by line. Returns `undefined` if edits overlap or `unlawfulLines` rejects the result.
+ */
 export function joinedTexts(base: string, texts: readonly string[]): string | undefined {
   const before = linesOf(base);
   const sides = texts.map((text) => linesLike(before, linesOf(text)));
@@ -104,7 +106,7 @@ function withJoined(decision: Decision, above: string | undefined): Decision {
     : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
 }
 
-/** Leaves a passage to the user if it contains a line that breaks the merge law. */
+/** Marks a passage as a conflict if `unlawfulLines` rejects one of its merged lines. */
 function checked(
   passages: readonly Passage[],
   base: readonly string[],
@@ -117,7 +119,8 @@ function checked(
     linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
   const decisions = passages.flatMap((passage) => (passage.is === 'decision' ? [passage.decision] : []));
   const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
-  // An unedited line breaks the law only if several versions changed its ancestors. All decisions are suspect then.
+  // `unlawfulLines` rejects an unedited line only if several versions changed its ancestors. Any passage could be the
+  // cause, so all become conflicts.
   const asked = new Set(suspects.length > 0 ? suspects : decisions);
   return passages.map((passage) => {
     if (passage.is === 'settled' || !asked.has(passage.decision)) return passage;

@@ -8,7 +8,7 @@ import { t } from '../../shared/messages/sheets.ts';
 
 /** Rows times columns: each record gets a field for each column. */
 const CELLS_MAX = 32_000_000;
-/** A shared string counts for each cell that uses it. */
+/** Limits the total text in a worksheet. A shared string counts once for each cell that uses it. */
 const CHARS_MAX = 256_000_000;
 const LINK_FORMULA = /\bHYPERLINK\(/i;
 

@@ -212,7 +212,7 @@ export class LaneStream {
     this.writer.send(this.#ownHello());
   }
 
-  /** After an explained refusal, the peer hangs up; otherwise the connection's deadline closes it. */
+  /** If a refusal is sent, the peer should hang up. If it does not, the connection's deadline closes the connection. */
   #refuse(verdict: Exclude<Verdict, 'yes'>): void {
     if (verdict === 'no' || (verdict === 'removed' && this.#dialled)) {
       this.close('the hello was refused');

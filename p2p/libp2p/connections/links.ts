@@ -103,7 +103,7 @@ export class Links {
   /** Accepts a lane that the peer opened. */
   accept(stream: Stream, connection: Connection, lane: Lane): void {
     const link = this.#track(connection);
-    // Only the side that dialled opens lanes, each once, bulk after quorum.
+    // Only the side that dialled may open lanes: the quorum lane, then the bulk lane, once each.
     const inTurn = lane === 'quorum' || link?.lanes.quorum !== undefined;
     if (link === undefined || connection.direction !== 'inbound' || !inTurn || link.lanes[lane]) {
       stream.abort(new Error('lane out of turn'));

@@ -199,7 +199,8 @@ export class Dialler {
   }
 
   /**
-   * Evicts one non-member: mDNS results first and user-entered addresses last, but never the latter for an mDNS result.
+   * Evicts one non-member: mDNS results first, user-entered addresses last. An mDNS result never evicts a user-entered
+   * address.
    */
   #evictOne(incoming: Entry['source']): boolean {
     const order = incoming === 'mdns' ? (['mdns', 'record'] as const) : (['mdns', 'record', 'person'] as const);

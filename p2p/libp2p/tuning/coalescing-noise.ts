@@ -12,7 +12,7 @@ import { Uint8ArrayList } from 'uint8arraylist';
 import { noiseCipher } from './noise-cipher.ts';
 import { installFastPath } from './noise-path.ts';
 
-/** Above this, the muxer gets backpressure, as it would from a full socket. */
+/** With more pending bytes, the muxer gets backpressure, as it would from a full socket. */
 const PENDING_MAX_BYTES = 1024 * 1024;
 
 type Noise = ReturnType<typeof noise>;
@@ -32,7 +32,7 @@ export function coalescingNoise(): Noise {
 }
 
 function joined<T>(raw: MessageStream, secured: SecuredConnection<T>): SecuredConnection<T> {
-  // The fast path already makes one write per turn.
+  // The fast path already makes one write per event loop turn, so it needs no corking.
   const cork = installFastPath(raw, secured.connection) ? NO_CORK : corkOf(raw);
   if (canSignalDrain(secured.connection)) joinSends(secured.connection, cork);
   return secured;

@@ -16,7 +16,7 @@
   const choice = $derived(merge.choiceOf(decision));
   const columns = $derived(merge.model?.columns ?? []);
   const both = $derived(bothOf(decision) !== undefined);
-  /** If a version already lacks the field, taking that version does the same. */
+  /** Hide Remove if a version lacks the field; choosing that version removes it. */
   const removable = $derived(
     decision.kind === 'field' &&
       merge.focused === decision.id &&

@@ -28,7 +28,7 @@ export interface CopyFacts {
   readonly hints: Readonly<Record<string, number>>;
 }
 
-/** If every device is a replica, some are always offline. The default replica count is then treated as enough. */
+/** Three copies suffice even if the bucket replicates to every device, since some are usually offline. */
 const ENOUGH_COPIES = 3;
 
 export function isEnough(copies: number, wanted: number): boolean {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Takes the key to show on the ring, in the form `bucket/key`. */
+  /** A form for entering the key to show on the ring, as `bucket/key`. */
   import Button from '../../ui/Button.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import { getApp } from '../../context/app.svelte.ts';

@@ -38,12 +38,12 @@ export interface TrackPath {
 
 interface Arc {
   readonly member: string;
-  /** Fractions of a turn. */
+  /** Start and end, as fractions of a full circle. */
   readonly from: number;
   readonly to: number;
 }
 
-/** @param turn Fraction of a turn, clockwise from twelve o'clock. */
+/** @param turn Fraction of a full circle, clockwise from twelve o'clock. */
 export function pointAt(turn: number, radius: number): Point {
   const angle = turn * TURN;
   return { x: round(CENTRE + radius * Math.sin(angle)), y: round(CENTRE - radius * Math.cos(angle)) };
@@ -116,7 +116,7 @@ export function bentMiddle(from: Point, to: Point): Point {
   return { x: middle(from.x, to.x), y: middle(from.y, to.y) };
 }
 
-/** Converts a ring position of 32 hex digits to a fraction of a turn. */
+/** Converts a ring position of 32 hex digits to a fraction of a full circle. */
 export function turnOf(position: string): number {
   return Number.parseInt(position.slice(0, 12), 16) / 2 ** 48;
 }

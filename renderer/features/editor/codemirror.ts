@@ -120,7 +120,7 @@ export class TextEditor {
     this.#reportsEdits = false;
     this.#view.dispatch({ changes, selection: mapSelection(state, changes) });
     this.#reportsEdits = true;
-    // Without this, a busy computer briefly shows raw Markdown before formatting it.
+    // Parse the visible text now, or a busy computer briefly shows raw Markdown.
     if (before === '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
   }
 
@@ -280,7 +280,7 @@ function undoKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding
 
 const setErrorOffset = StateEffect.define<number | null>();
 
-/** Marks one character; at the end of the text, the last one. */
+/** Marks the character at the error offset, or the last character if the error is at the end of the text. */
 const errorMark = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, state }) {

@@ -2,7 +2,10 @@ import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { KeyText } from './key-text.svelte.ts';
 
-/** What `Entry` gives to each of its parts. Parts hold each other as `Readonly`, so only methods can change their state. */
+/**
+ * The state that `Entry` shares with its parts. Parts hold each other as `Readonly`, so only methods can change their
+ * state.
+ */
 export interface EntryContext {
   readonly app: App;
   readonly text: Readonly<KeyText>;

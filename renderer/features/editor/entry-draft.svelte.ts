@@ -11,7 +11,7 @@ import { hasArrived, wasSaved } from './was-saved.ts';
 
 interface DraftContext extends EntryContext {
   readonly saving: Readonly<EntrySaving>;
-  /** The same key, closed in this window with unsaved edits. */
+  /** The previous editor of this key in this window, if it was closed with unsaved edits. */
   readonly previous: ClosedEntry | undefined;
 }
 

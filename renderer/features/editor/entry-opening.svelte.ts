@@ -18,7 +18,7 @@ interface OpeningContext extends EntryContext {
   readonly saving: Readonly<EntrySaving>;
   readonly draft: Readonly<EntryDraft>;
   readonly remote: RemoteChanges;
-  /** The same key, closed in this window with unsaved edits. */
+  /** The previous editor of this key in this window, if it was closed with unsaved edits. */
   readonly previous: ClosedEntry | undefined;
 }
 

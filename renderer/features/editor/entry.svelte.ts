@@ -310,7 +310,7 @@ export class Entry {
   /** Stops saving because the user deleted the key. Unsaved edits remain as a draft. */
   abandon(): void {
     this.#saving.reset();
-    // Otherwise, discovering that an unconfirmed save arrived would save the later edits and revive the key.
+    // Forget any unconfirmed save. If it later proved to have arrived, newer edits would be saved and recreate the key.
     this.#saving.forgetUnconfirmed();
     this.#closedEntries.remove(this);
   }

@@ -177,7 +177,7 @@ export class KeyText {
     return siblings.length > 0 && siblings.every(({ dot }) => this.#replaced.has(dot));
   }
 
-  /** Takes a new read of the same versions, which may have more replies. */
+  /** Stores a newer read of the same versions, which may include more replicas' replies. */
   confirm(read: ReadResult): void {
     this.read = read;
   }
@@ -187,13 +187,16 @@ export class KeyText {
     this.#savedType = contentType;
   }
 
-  /** Records that a save has replaced the versions that were read. */
+  /** Marks the siblings last read as replaced by this save. */
   markSaved(saved: TypedText): void {
     for (const { dot } of this.read?.siblings ?? []) this.#replaced.add(dot);
     this.setBase(saved);
   }
 
-  /** Takes the read that follows a save. @returns false unless it holds exactly the saved text. */
+  /**
+   * Checks the read that follows a save.
+   * @returns false unless `read` holds exactly the saved text.
+   */
   confirmSaved(read: ReadResult | null, context: string): boolean {
     const [only, ...others] = read?.siblings ?? [];
     const isOwn = others.length === 0 && only?.value === this.#bom + this.savedText && !this.#replaced.has(only.dot);

@@ -1,4 +1,4 @@
-/** Reads ranges of a file on demand. A failed read is set aside for a retry and does not block other reads. */
+/** Reads ranges of a file on demand. A failed read is kept for a retry and does not block other reads. */
 import type { ByteSource } from './fetch-file.ts';
 
 interface Part {

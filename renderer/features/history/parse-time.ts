@@ -99,7 +99,7 @@ export function parsePastTime(text: string, nowMs: number, monthFirst = isMonthF
   return latestOf(days, clock, part, now);
 }
 
-/** Returns the latest candidate that lies in the past, or an error message. */
+/** Returns the latest candidate time in the past, or an error message. */
 function latestOf(
   days: readonly Date[],
   clock: Clock | undefined,

@@ -31,7 +31,7 @@ export function recordSaves(versions: readonly Sibling[], keptEach: number): Rea
   return saves;
 }
 
-/** Takes the earlier version with the fewest differing fields as the parent. */
+/** Diffs `version` against the earlier version with the fewest differing fields, which is assumed to be its parent. */
 function leastChanged(version: Sibling, earlier: readonly Sibling[]): FieldDiff | undefined {
   const diffs = earlier.flatMap((before) => {
     const { difference } = compare(before, version);

@@ -14,7 +14,7 @@ export function fitsCell(field: RecordField | undefined): boolean {
   return field === undefined || (field.kind !== 'json' && !/[\r\n]/.test(field.text));
 }
 
-/** The kind that input in this cell should have: that of its value or, if it is blank, that of its column. */
+/** Returns the cell's kind, or the column's if the cell is blank. */
 export function cellKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
   return field === undefined || editorText(field) === '' ? ofColumn : field.kind;
 }

@@ -43,7 +43,7 @@ export function withNewColumns(
   const known = new Set(columns.map(({ name }) => name));
   const names = new Set<string>();
   for (const row of rows) {
-    // Takes the order from `fields`, because an object lists numeric keys, such as years, first.
+    // Use the order of `fields`, because an object lists numeric keys, such as years, first.
     if (Object.keys(row.values).some((name) => !known.has(name) && !names.has(name)))
       for (const name of row.fields.keys()) if (!known.has(name)) names.add(name);
   }

@@ -13,7 +13,7 @@ export interface TableRow {
   readonly key: string;
   /** The record's JSON, or `undefined` if it is currently unreadable. */
   readonly text: string | undefined;
-  /** The causal context of the read. */
+  /** The causal context with which the record was read. */
   readonly context: string;
   readonly inConflict: boolean;
   /** The parsed values, for sorting and filtering. */

@@ -21,7 +21,10 @@ export class Neighbours {
     void this.#refresh();
   }
 
-  /** True if another host advertises the same names. Only the words can tell the two apart. */
+  /**
+   * True if another host advertises the same team and user names. Only the verification words distinguish the two
+   * hosts.
+   */
   isDuplicate({ id, team, person }: NeighbourInfo): boolean {
     return this.info.neighbours.some((other) => other.id !== id && other.team === team && other.person === person);
   }

@@ -19,7 +19,7 @@ export class PairingHost {
     this.#client = client;
   }
 
-  /** Call on each `door` event. */
+  /** Fetches the pairing state. Call on each `door` event. */
   async refresh(): Promise<void> {
     try {
       this.info = await this.#client.door({});

@@ -1,4 +1,4 @@
-/** Where the field for the user's name goes when the first nearby team appears above the form. */
+/** The position of the user name field once the first nearby team appears above the form. */
 export interface PersonPlace {
   readonly asksBelow: boolean;
   /** Whether the focus moves to the field above. */

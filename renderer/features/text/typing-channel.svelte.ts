@@ -17,7 +17,7 @@ const KEEPALIVE_MS = 10_000;
 
 export type TypingPorts = Pick<App, 'onEvent' | 'onReconnect' | 'status'> & { readonly client: Pick<Api, 'sayTyping'> };
 
-/** A table uses one window id for its folder and for the record being edited, so the key is part of the identity. */
+/** Includes `key`, because a table's folder and edited record share one window id. */
 type WindowKey = Pick<TypingWindow, 'key' | 'window'>;
 
 interface TypingView {

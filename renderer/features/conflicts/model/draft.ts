@@ -29,7 +29,7 @@ const draftSchema = v.strictObject({
 });
 
 export interface Draft {
-  /** The context of the read that the choices refer to. */
+  /** The causal context of the versions that the choices refer to. */
   readonly context: string;
   readonly choices: Choices;
   /** Keyed by decision id. */
@@ -75,7 +75,7 @@ export function readDraft(text: string): Draft | undefined {
   }
 }
 
-/** Restores the whole draft if the read is unchanged, or else only the choices that still apply. */
+/** Restores the whole draft if the key's causal context is unchanged, or else only the choices that still apply. */
 export function restore(draft: Draft, context: string, model: MergeModel): Restored {
   // An equal context is not enough: the decisions change when a base that was unreachable becomes available.
   const now = new Map(model.decisions.map((decision) => [decision.id, decisionFingerprint(decision)]));

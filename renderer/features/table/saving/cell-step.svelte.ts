@@ -93,7 +93,8 @@ export class CellStep {
   }
 
   /**
-   * Retries the failed cells. Does nothing while a pass is running, because a superseded pass forgets its failures.
+   * Retries the failed cells. Does nothing while a save is running, because restarting would discard that save's
+   * failures.
    * @returns the keys of skipped records.
    */
   async retry(): Promise<readonly string[]> {
@@ -189,7 +190,10 @@ export class CellStep {
     ]);
   }
 
-  /** @param write Calls `wanted` when its turn comes, because the step may be undone or stopped while it waits. */
+  /**
+   * @param write Must call `wanted` just before writing, because the step may be undone or stopped while the write is
+   * queued.
+   */
   async #save(
     pass: Pass,
     cells: readonly Changing[],
