@@ -29,7 +29,7 @@ export function overflowingTexts(page: Page): Promise<readonly string[]> {
       const isTruncated = style.textOverflow === 'ellipsis' || style.webkitLineClamp !== 'none';
       const scrolls = /auto|scroll/.test(style.overflowX);
       const isWideContent = scrolls && element.querySelector('table, [role=grid], [role=table], pre') !== null;
-      // A one-line row of hints drops those that do not fit by wrapping them out of view.
+      // Hints that do not fit wrap onto a hidden second line by design.
       const isDropped = style.flexWrap === 'wrap' && style.overflowY === 'hidden' && text.top >= box.bottom;
       if (isHiddenVisually || isDropped || isTruncated || isWideContent) return null;
       const isBeside = text.left < box.left - TOLERANCE_PX || text.right > box.right + TOLERANCE_PX;

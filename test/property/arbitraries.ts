@@ -27,7 +27,7 @@ const heartbeat = fc.integer({ min: 0, max: HEARTBEAT_MAX });
 const stamp = fc.integer({ min: 0, max: STAMP_MAX });
 const epoch = fc.integer({ min: 0, max: EPOCH_MAX });
 
-/** Few actors and small counters, so that the dots of different values collide. */
+/** Uses few actors and small counters, so that different generated values often share a dot. */
 export const ACTORS = ['a', 'b', 'AAECAwQFBgc', 'not8bytes-_', 'é', '😀'];
 const actor = fc.constantFrom(...ACTORS);
 export const dot: fc.Arbitrary<Dot> = fc.record({ actor, counter: fc.integer({ min: 1, max: 8 }) }, plain);

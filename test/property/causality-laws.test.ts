@@ -108,7 +108,7 @@ test('CV-4 merge is commutative, associative and idempotent over reachable state
   );
 });
 
-test('CV-5 after all replicas met, siblings are the unreplaced writes', () => {
+test('CV-5 after all replicas sync, the siblings are the unreplaced writes', () => {
   fc.assert(
     fc.property(actions, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (script, order) => {
       const { replicas, writes } = run(script);
@@ -171,7 +171,7 @@ test('CV-3 every other dot that a reply covers was replaced', () => {
   );
 });
 
-test('CV-17 a thousand chained writes beside a sibling cost nothing', () => {
+test('CV-17 a thousand chained writes beside a sibling do not grow the context', () => {
   const at = (counter: number): NewSibling => ({
     dot: { actor: 'x', counter },
     value: new Uint8Array([1]),
@@ -228,7 +228,7 @@ test('CV-5 a hundred writes of two stale clients leave two siblings', () => {
   );
 });
 
-test('CV-6 superseded names exactly what is gone', () => {
+test('CV-6 superseded returns exactly the removed siblings', () => {
   fc.assert(
     fc.property(keyObject, keyObject, (before, after) => {
       const names = new Set(after.siblings.map(({ dot: each }) => dotName(each)));

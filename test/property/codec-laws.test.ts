@@ -80,7 +80,7 @@ for (const codec of codecs) {
     );
   });
 
-  test(`WR-2 ${codec.name}: hostile bytes are only refused`, () => {
+  test(`WR-2 ${codec.name}: corrupt bytes either decode or throw MalformedError`, () => {
     fc.assert(
       fc.property(fc.oneof({ weight: 4, arbitrary: mutated(encoded) }, fc.uint8Array({ maxLength: 200 })), (bytes) => {
         const result = decodes(codec, bytes);
@@ -270,6 +270,6 @@ test('WR-1 short hashes and seals match SHA-256 and HMAC across calls', () => {
   );
 });
 
-test('WR-10 a known admission of another length is not encoded', () => {
+test('WR-10 encoding a known admission of the wrong length throws', () => {
   assert.throws(() => writeKnown(new ByteWriter(), { admitted: [new Uint8Array(9)], path: [] }), RangeError);
 });

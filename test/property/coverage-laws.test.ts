@@ -29,7 +29,9 @@ const fate = fc.record({
   live: fc.constantFrom(0, 1, 1, 2),
   /** The previous number of live siblings; `undefined` if the key did not exist. */
   was: fc.option(fc.constantFrom(0, 1, 2), { nil: undefined }),
-  /** The index of the owner that still has the previous state. At most one, so a quorum read sees the current state. */
+  /**
+   * The index of the one owner, if any, that still has the previous state. A quorum read always sees the current state.
+   */
   stale: fc.constantFrom<number | undefined>(undefined, 0, 1, 2),
 });
 const fates = fc.uniqueArray(fate, { selector: (one) => one.key, minLength: 1, maxLength: 40 });
@@ -125,7 +127,7 @@ test('CQ-1 paging gives each key once, in byte order', () => {
   );
 });
 
-test('CQ-5 `partial` names exactly the partitions that nobody answered for', () => {
+test('CQ-5 `partial` lists exactly the partitions for which no owner replied', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 6 }),

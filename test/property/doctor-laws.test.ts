@@ -141,7 +141,7 @@ test('DR-3 no input crashes the doctor, and each finding appears once', () => {
   );
 });
 
-test('DR-3 "nothing is wrong" is said only when nothing is', () => {
+test('DR-3 "nothing is wrong" is reported only for a healthy device', () => {
   fc.assert(
     fc.property(facts, (some) => {
       const findings = diagnose(some);

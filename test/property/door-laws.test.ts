@@ -1,4 +1,4 @@
-/** WR-10: what a door lets in, the encoders write and the decoders of peers and disks take. */
+/** WR-10: any input that passes validation can be encoded, and then decoded by peers and from disk. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -25,7 +25,7 @@ import { fakeSigner } from '../sim/fake-signer.ts';
 import { time } from './arbitraries.ts';
 
 const RUNS = { numRuns: 1_000 };
-/** Around each bound, in letters of one to four bytes. */
+/** Names with lengths near each size limit, made of characters of one to four bytes. */
 const name = fc
   .tuple(
     fc.constantFrom('a', 'é', '東', '😀', 'e\u0301', '\ud800', '\u0000'),
@@ -34,18 +34,18 @@ const name = fc
   )
   .map(([letter, count, end]) => letter.repeat(count) + end);
 
-/** Mostly what is let in, so that the other parts are met as well. */
+/** Usually generates the valid value, so that one invalid field does not keep the others from being tested. */
 const mostly = <T>(good: T, other: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof({ weight: 3, arbitrary: fc.constant(good) }, other);
 
-/** Text at a bound of so many bytes, and any other; alone it seldom meets the bound that is asked about. */
+/** Text within one byte of the given limit, or any `name`. `name` alone rarely hits a specific limit. */
 const textAt = (bytes: number): fc.Arbitrary<string> =>
   fc.oneof(
     fc.constantFrom(bytes - 1, bytes, bytes + 1).map((length) => 'a'.repeat(length)),
     name,
   );
 
-/** The result of a door, `undefined` for input that it refuses in words. */
+/** Runs an input validator. Returns `undefined` if it rejects the input with a user-facing error. */
 function letIn<T>(door: () => T): T | undefined {
   try {
     return door();
@@ -57,7 +57,7 @@ function letIn<T>(door: () => T): T | undefined {
 
 const travels = (message: Message): void => assert.deepEqual(decodeMessage(encodeMessage(message)), message);
 
-test('WR-10 the name of a team: charter, invite', () => {
+test('WR-10 an accepted team name round-trips in team credentials and invites', () => {
   fc.assert(
     fc.property(name, (given) => {
       const params = letIn(() => checkParams(CALLS.createTeam.params, { name: given }));
@@ -81,7 +81,7 @@ test('WR-10 the name of a team: charter, invite', () => {
   );
 });
 
-test('WR-10 what a device is called: its member record', () => {
+test('WR-10 accepted device options round-trip in the member record', () => {
   const title = mostly('n', textAt(128));
   const weight = mostly('1', fc.constantFrom('0', '64', '65', '0.1', '-1'));
   const options = fc.record(
@@ -124,7 +124,7 @@ test('WR-10 what a device is called: its member record', () => {
   );
 });
 
-test('WR-10 buckets and keys: requests, facts', () => {
+test('WR-10 accepted bucket names and keys round-trip in messages', () => {
   fc.assert(
     fc.property(mostly('b', textAt(128)), mostly('k', textAt(1_024)), (bucketName, keyName) => {
       const params = letIn(() => checkParams(CALLS.placement.params, { bucket: bucketName, key: keyName }));
@@ -150,7 +150,7 @@ test('WR-10 buckets and keys: requests, facts', () => {
   );
 });
 
-test('WR-10 settings of a bucket: its record', () => {
+test('WR-10 accepted bucket settings round-trip in the bucket record', () => {
   const count = fc.constantFrom(0, 1, 3, 99, 100, 101, 255, 'one', 'quorum', 'all', 'any');
   const given = fc.record(
     {
@@ -175,7 +175,7 @@ test('WR-10 settings of a bucket: its record', () => {
   );
 });
 
-test('WR-10 a put: what is forwarded', () => {
+test('WR-10 an accepted put round-trips when it is forwarded', () => {
   const given = {
     contentType: mostly('text/plain', textAt(255)),
     writeId: mostly('w', textAt(64)),
@@ -210,7 +210,7 @@ test('WR-10 a put: what is forwarded', () => {
   );
 });
 
-test('WR-10 a line of a backup: what is forwarded and kept', () => {
+test('WR-10 an accepted backup line round-trips when forwarded and stored', () => {
   const dot = fc
     .tuple(textAt(32), fc.constantFrom(0, 1, Number.MAX_SAFE_INTEGER))
     .map(([actor, counter]) => `${actor}:${counter}`);

@@ -41,7 +41,8 @@ const quoted = fc.oneof(
   fc.constantFrom('"\\u00e9"', '"\\/"', '"\\u0041b"'),
 );
 /**
- * Node 24's JSON.parse can confuse an escaped property name with one seen earlier, so it is no oracle for such names.
+ * Node 24's JSON.parse can confuse an escaped property name with an earlier one, so it cannot be the reference for such
+ * names.
  */
 const ESCAPED_NAME = /\\[^"]*"\s*:/;
 const named = quoted.filter((written) => !written.includes('\\'));
@@ -332,7 +333,7 @@ test('FM-3 text in a field keeps its line breaks', () => {
   );
 });
 
-test('FM-4 edits and additions of different items merge by themselves', () => {
+test('FM-4 edits and additions of different items merge automatically', () => {
   const type = { contentType: 'application/json' };
   const lossless = checklist.filter((source) => !source.includes('12345678901234567890'));
   fc.assert(

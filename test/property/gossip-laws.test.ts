@@ -133,7 +133,7 @@ test('MB-21 an exchange also synchronizes bucket settings', () => {
   }
 });
 
-test('MB-21 equal facts cost two hashes, even among a thousand members', () => {
+test('MB-21 members in sync exchange only two hashes, even in a team of a thousand', () => {
   const all = Array.from({ length: 1_000 }, (_, index) => recordOf(index + 2));
   const equal = new Pair(all, all);
   equal.exchange();
@@ -145,7 +145,7 @@ test('MB-21 equal facts cost two hashes, even among a thousand members', () => {
   assert.ok(bytes < 4_000, `${bytes} bytes`);
 });
 
-test('MB-21 a newcomer learns a large team in bounded messages', () => {
+test('MB-21 a new member receives a large roster in bounded messages', () => {
   const pair = new Pair(
     [],
     Array.from({ length: 2_000 }, (_, index) => recordOf(index + 2)),
@@ -298,7 +298,7 @@ test('MB-23 unresponsive peers get at most half of the contacts', () => {
   assert.ok(new Set(asked.slice(40)).size >= 20, 'nobody is left out');
 });
 
-test('MB-24 a heartbeat signed by somebody else is not believed', () => {
+test('MB-24 a heartbeat signed by another member is ignored', () => {
   const pair = new Pair([recordOf(2)], []);
   const record = encodeRecord(recordOf(3));
   pair.a.receive('m1', { kind: 'heartbeat', member: 'm2', heartbeat: 77, boot: 'm2-1', record }, 1);
@@ -317,7 +317,7 @@ test('MB-24 a member announces its changes at once', () => {
   assert.deepEqual(announced, [true, true, false, false]);
 });
 
-test('MB-8 a column holds what a map would', () => {
+test('MB-8 a Column behaves like a Map', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(200), fc.nat(255))), fc.constantFrom('number', 'byte'), (writes, kind) => {
       const [column, map] = [new Column(7, kind), new Map<number, number>()];

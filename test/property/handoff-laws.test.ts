@@ -48,7 +48,7 @@ function owes(debts: readonly PendingTransfer[], at: PlacementSnapshot, bucket: 
   );
 }
 
-/** What the member really lacks. A bucket's partition is complete from its fetch until the member stops owning it. */
+/** Tracks the partitions that the member really has: complete from their fetch until the member stops owning them. */
 class Model {
   readonly #complete = new Set<string>();
 
@@ -216,7 +216,7 @@ test('TR-6 when all members are joining, each fetches from all others', () => {
   }
 });
 
-test('TR-6 the ledger reads back, and other bytes are harmless', () => {
+test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () => {
   const ledger = fc.tuple(stand, stand, fc.boolean()).map(([before, after, isNew]) => {
     return { stand: after, debts: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };
   });

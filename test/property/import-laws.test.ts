@@ -86,7 +86,7 @@ test('BK-4 an import into another history is like a merge', () => {
   );
 });
 
-test('BK-4 half an import, then the whole, is a merge', () => {
+test('BK-4 a partial import followed by a full import equals a merge', () => {
   fc.assert(
     fc.property(history, fc.nat(), fc.nat(), fc.nat(), ({ reached }, a, b, cut) => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
@@ -196,7 +196,7 @@ test('BK-6 an import never wins over a later write made during the import', () =
   );
 });
 
-test('BK-7 a write made twice stays one after an import', () => {
+test('BK-7 a write stored under two dots remains one write after an import', () => {
   const twin = (actor: string): StoredSibling => ({
     dot: { actor, counter: 1 },
     value: new Uint8Array([1]),

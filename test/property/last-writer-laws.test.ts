@@ -62,7 +62,7 @@ interface Run {
   readonly written: StoredSibling[];
 }
 
-/** Runs the steps as the coordinator does. */
+/** Runs the steps on three replicas, making each write as the real coordinator would. */
 function run(actions: readonly Step[]): Run {
   const machines = ACTORS.map(() => new Machine());
   const replicas = ACTORS.map(() => EMPTY_OBJECT);
@@ -211,7 +211,7 @@ test('LW-2 last-writer-wins hides concurrent siblings without dropping them', ()
   assert.equal(merge(both, at('y', 1)).siblings.length, 2);
 });
 
-test('LW-3 a late retry counts by its own stamp', () => {
+test('LW-3 a late retry is ordered by its own stamp', () => {
   const made = { value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0 };
   const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
     ...made,

@@ -179,7 +179,7 @@ function typeWord(entry: Entry, person: string, word: string): void {
   entry.edit(next.join('\n'), 'source', true);
 }
 
-test('LV-28 people who write at once get every word', async (context) => {
+test('LV-28 concurrent typing loses no word', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   const pass = async (ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 20) {

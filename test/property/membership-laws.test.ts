@@ -52,7 +52,7 @@ const authentic = fc
     );
   });
 
-/** As in the engine, the signature is determined by the content. */
+/** Signatures are derived from the record's content, as in the engine. */
 const oneMembersRecord = memberRecord.map((record) => {
   const mine = { ...record, member: 'ada', incarnation: record.incarnation % 3 };
   const removal =
@@ -234,7 +234,7 @@ test('MB-4 only the founder of the team id admits itself', () => {
   assert.deepEqual(roster.offer([recordOf(1, 1, 'up'), resigned(outsider)]), []);
 });
 
-test('MB-5 credentials convince anybody who knows the team’s id', () => {
+test('MB-5 credentials can be verified with only the team id', () => {
   const roster = learn(
     [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')),
     99,
@@ -312,7 +312,7 @@ test('MB-14 a removal is later than all known admissions', () => {
   assert.deepEqual(remove(roster, 'zoe', 99), []);
 });
 
-test('MB-15 the verdict convinces the removed member, and only it', () => {
+test('MB-15 a removed member accepts the proof of its removal, and others have none', () => {
   const records = [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up'));
   const roster = new Roster(team, signerOf('dan'));
   roster.offer(records);
@@ -329,7 +329,7 @@ test('MB-15 the verdict convinces the removed member, and only it', () => {
   );
 });
 
-test('MB-7 bucket settings are the same in whatever order they came', () => {
+test('MB-7 bucket settings converge regardless of arrival order', () => {
   const changes = fc.array(
     bucketRecord.map((record) => ({ ...record, bucket: 'b', version: record.version % 3, by: record.by.slice(0, 1) })),
     { maxLength: 8 },

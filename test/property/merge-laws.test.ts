@@ -150,7 +150,7 @@ test('MG-5 the order in which siblings arrive changes nothing', () => {
   );
 });
 
-test('edits of different fields merge by themselves', () => {
+test('edits of different fields merge automatically', () => {
   const names = ['a', 'b', 'c', 'd', '__proto__'];
   const edits = fc.tuple(...names.map(() => fc.integer({ min: 1, max: 99 })));
   fc.assert(
@@ -281,11 +281,11 @@ function changesAt({ base, cells }: Decision): Set<string> {
   return new Set(cells.filter((cell) => base === undefined || !sameCell(cell, base)).map(cellKey));
 }
 
-/** An order that the siblings share is preserved; the merge chooses the position of rows that they lack. */
 function normal(value: Json | undefined): Json {
   return value ?? null;
 }
 
+/** Sorts lists of rows for comparison, because the merge may choose the position of rows that some siblings lack. */
 function unordered(value: Json | undefined): Json {
   if (Array.isArray(value)) {
     const items: Json[] = value.map((item: Json) => unordered(item));

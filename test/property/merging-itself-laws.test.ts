@@ -45,7 +45,7 @@ test('LV-23 the result does not depend on the versions’ order', () => {
   );
 });
 
-test('LV-23 members merge what windows would save without asking', () => {
+test('LV-23 members auto-merge whatever the window would merge without asking', () => {
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
       const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
@@ -71,8 +71,8 @@ test('LV-23 a change made by only one side is in the result', () => {
   );
 });
 
-test('LV-21 all releases pick the same of two merges of the same versions', () => {
-  // In that case one of the two versions is the base. The result must be spelled as earlier releases spell it.
+test('LV-21 all releases resolve two competing merges in the same way', () => {
+  // When two merges conflict, one of them is the base. The result must match the text that earlier releases produce.
   fc.assert(
     fc.property(apart, ({ versions: [one, other] }) => {
       if (one === undefined || other === undefined) return;
@@ -111,7 +111,7 @@ test('LV-28 lines added by several people are all kept, one below the other', ()
     ['Mon\nTue\nWed\n', ['Mon\n', 'Mon\nTue\nnew\nWed\n'], undefined],
     ['Mon', ['Mon, early', 'Mon, late'], undefined],
     ['Mon\nTue', ['MonTue', 'Mon\nTUE'], undefined],
-    // No line can be inserted into an edit that continues on the next line.
+    // Inserting a line in the middle of another person's multi-line edit is a conflict.
     ['milk\neggs\n', ['2 milk\n6 eggs\n', 'milk\nbread\neggs\n'], undefined],
     ['Ann\nBen\n', ['Ann: 100 €\n200 € for Ben\n', 'Ann\nCy\nBen\n'], undefined],
     ['milk\neggs\n', ['2 milk\n6 eggs\n', 'milk\neggs\nbread\n'], '2 milk\n6 eggs\nbread\n'],

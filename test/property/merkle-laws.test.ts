@@ -62,7 +62,7 @@ function incremental(puts: readonly { readonly key: string; readonly object: Key
   return { leaves, objects };
 }
 
-test('AE-1 leaves kept by XOR equal recounted ones', () => {
+test('AE-1 leaves updated by XOR equal leaves computed from scratch', () => {
   fc.assert(
     fc.property(fc.array(put), (puts) => {
       const { leaves, objects } = incremental(puts);
@@ -182,7 +182,7 @@ test('AE-6 under a large leaf only differing parts are listed', () => {
   );
 });
 
-test('AE-6 runs hold every range once, in short stretches', () => {
+test('AE-6 ranges are split into short runs that contain each range once', () => {
   const range = fc
     .record({ partition: fc.nat(2), leaf: fc.nat(63) })
     .map((place): LeafRange => ({ ...place, path: WHOLE_LEAF }));

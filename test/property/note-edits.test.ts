@@ -470,7 +470,7 @@ test('LV-50 lines inserted at the same place stay under their own headings', () 
   const added = fc.array(fc.constantFrom('#', '-'), { minLength: 1, maxLength: 5 });
   fc.assert(
     fc.property(note, fc.nat(9), fc.tuple(added, added), (base, at, people) => {
-      // Otherwise the line that follows would be under the new headings of both.
+      // Skip cases that insert a heading above an existing item, whose heading would be ambiguous.
       fc.pre(base[at]?.startsWith('-') !== true || people.every((marks) => !marks.includes('#')));
       const sides = people.map((lines, index) =>
         textOf(base.toSpliced(at, 0, ...lines.map((mark, line) => `${mark} ${index === 0 ? 'ann' : 'ben'}${line}`))),

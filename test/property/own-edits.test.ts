@@ -103,7 +103,7 @@ test('WN-131 undo stops at the latest remote text', () => {
   );
 });
 
-test('WN-132 others’ text is shown, and undo leaves it', () => {
+test('WN-132 remote text is shown, and undo does not remove it', () => {
   const line = fc.nat({ max: 9 });
   const step = fc.oneof(
     fc.record({ is: fc.constant('type' as const), line }),
@@ -146,7 +146,7 @@ test('WN-132 others’ text is shown, and undo leaves it', () => {
   );
 });
 
-test('WN-131 undo and redo make no value that nobody wrote', () => {
+test('WN-131 undo and redo produce only values that were actually written', () => {
   type Fields = Readonly<Record<string, string>>;
   const step = fc.record({
     is: fc.constantFrom('type', 'type', 'undo', 'redo', 'save', 'theirs'),

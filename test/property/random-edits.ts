@@ -14,7 +14,7 @@ export interface Thing {
   readonly words: string;
   readonly count: number;
   readonly done: boolean;
-  /** Random in the product, so two people who add the same item give it different ids. */
+  /** The app generates ids at random, so two people who add the same item give it different ids. */
   readonly id: string;
 }
 

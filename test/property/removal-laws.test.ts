@@ -19,7 +19,7 @@ function withoutAda(): readonly MemberRecord[] {
   return cleo.all();
 }
 
-test('MB-37 a backdated admission of a removed member fails', () => {
+test('MB-37 a backdated admission by a removed member is rejected', () => {
   const back = letIn('thief', 'ada', 5);
   for (const order of [
     [...withoutAda(), back],
@@ -32,7 +32,7 @@ test('MB-37 a backdated admission of a removed member fails', () => {
 });
 
 interface Forged {
-  /** The admitter: 0 is the stolen key, and higher numbers are earlier forged devices. */
+  /** Who admits the device: 0 is the stolen key, and higher numbers are earlier forged devices. */
   readonly by: number;
   readonly at: number;
   /** If set, the device also removes Ada with this date, listing all the other forged devices as known. */
@@ -68,7 +68,7 @@ const forged = fc
   .array(fc.record({ by: fc.nat(4), at: fc.nat(9), removesAt: fc.option(fc.nat(99)) }), { minLength: 1, maxLength: 5 })
   .map(forge);
 
-test('MB-37 a removed member’s key lets nobody in, in any order', () => {
+test('MB-37 a removed member’s key cannot admit devices, in any record order', () => {
   const run = forged
     .map((records) => [...withoutAda(), ...records])
     .chain((all) =>
@@ -85,7 +85,7 @@ test('MB-37 a removed member’s key lets nobody in, in any order', () => {
   );
 });
 
-test('MB-37 an admission unknown to the remover needs another one', () => {
+test('MB-37 a device whose admission the remover did not know must be readmitted', () => {
   const unheard = letIn('zoe', 'ada', 8);
   for (const order of [
     [...withoutAda(), unheard],

@@ -13,7 +13,7 @@ import { distinctWrites, dotOfWrite, isReused, REPLACED_MAX, replacedBy } from '
 const REPLICAS = 3;
 const replica = fc.nat(REPLICAS - 1);
 const action = fc.oneof(
-  /** A write with a new id, either blind or after a read at `at`, coordinated by `by`. */
+  /** A new write coordinated by replica `by`, either without a context or after a read from replica `at`. */
   fc.record({ kind: fc.constant('write' as const), at: replica, by: replica, blind: fc.boolean() }),
   /** A retry of an earlier write with its original context, on any replica. */
   fc.record({ kind: fc.constant('retry' as const), at: replica, which: fc.nat() }),
@@ -66,12 +66,12 @@ class Team {
     return this.attempts.find((attempt) => attempt.id === id)?.over ?? new Set();
   }
 
-  /** Makes the write as the coordinator does. */
+  /** Applies a write to one replica as the real coordinator would, unless the replica recognizes it as a retry. */
   #make(at: number, { id, seen, told }: Attempt): void {
     const before = this.replicas[at]!;
     if (dotOfWrite(before, attemptOf(id)) !== undefined) return;
     const known = new Set(before.siblings.flatMap(({ writeId }) => [writeId, ...this.#over(writeId)]));
-    // A second dot does not list what the same write has replaced on other replicas.
+    // Skip the check after a retry: the retry's dot does not list what the first attempt replaced on other replicas.
     if (!this.hasRetried && known.size <= REPLACED_MAX)
       assert.ok(!known.has(id), `${id} is known to be replaced, and made again`);
     this.#counter += 1;
@@ -127,7 +127,7 @@ test('CV-11 a write is hidden only if another write replaced it', () => {
   );
 });
 
-/** Writes and replaces `over`, adds a blind write, replaces that with eight siblings, and merges them all. */
+/** Builds a key where write `over` is replaced, a blind write is replaced by eight siblings, and those are merged. */
 function mergeOfMany(over: string, idOf: (index: number) => string): KeyObject {
   let counter = 0;
   const add = (object: KeyObject, seen: CausalContext, writeId: string): ReturnType<typeof write> => {
@@ -180,7 +180,7 @@ test('CV-110 a write made on many coordinators uses one slot', () => {
   for (const id of ['first', 'retried']) assert.notEqual(dotOfWrite(object, attemptOf(id)), undefined, id);
 });
 
-test('CV-11 a write without retries costs its successors nothing', () => {
+test('CV-11 a write that cannot be retried adds no metadata to later writes', () => {
   const of = (counter: number, writeId: string): Parameters<typeof write>[2] => ({
     dot: { actor: 'a', counter },
     value: undefined,
@@ -214,7 +214,7 @@ test('CV-11 a write without an id is never taken for another', () => {
   assert.equal(dotOfWrite(two.object, attemptOf('')), undefined);
 });
 
-test('QP-42 an id with another value is another write', () => {
+test('QP-42 a write id reused with another value is a different write', () => {
   const attempt = (text: string) => ({ writeId: 'nightly', value: new TextEncoder().encode(text), contentType: 't/p' });
   const of = (actor: string, text: string): Parameters<typeof write>[2] => ({
     ...attempt(text),

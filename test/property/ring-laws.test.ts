@@ -48,7 +48,7 @@ function dumbWalk(
   return found.slice(0, limit);
 }
 
-test('RG-4 a walk agrees with a naive one', () => {
+test('RG-4 a ring walk matches a naive implementation', () => {
   fc.assert(
     fc.property(
       fc.array(node, { maxLength: 12 }),
@@ -64,7 +64,7 @@ test('RG-4 a walk agrees with a naive one', () => {
   );
 });
 
-test('RG-3 the first token from a position onwards owns it', () => {
+test('RG-3 a position belongs to the first token at or after it', () => {
   fc.assert(
     fc.property(fc.array(node, { minLength: 1, maxLength: 12 }), fc.bigInt(0n, 70n), (nodes, position) => {
       const ring = createRing(nodes);
@@ -248,7 +248,7 @@ function listsOf(members: readonly RingMember[], partitions: number, n: number):
   return Array.from({ length: partitions }, (_, partition) => placement.preferenceList(partition, n).primaries);
 }
 
-test('RG-9 a join takes partitions only for the joiner', () => {
+test('RG-9 a join moves partitions only to the new member', () => {
   const [before, after] = [listsOf(grownTeam(6), 1_024, 3), listsOf(grownTeam(7), 1_024, 3)];
   for (const [partition, was] of before.entries()) {
     const gained = (after[partition] ?? []).filter((member) => !was.includes(member));
@@ -336,7 +336,7 @@ test('RG-30 placement agrees with a slow search', () => {
     }),
     { numRuns: 60 },
   );
-  // With several copies in one zone, moving one of them restricts which of the others may move.
+  // Covers several copies in one zone, where moving one copy restricts which of the others may move.
   for (const [size, partitions, n] of [
     [12, 64, 5],
     [16, 64, 7],

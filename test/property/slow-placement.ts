@@ -63,7 +63,10 @@ interface Step {
   readonly to: number;
 }
 
-/** @param first The choice without load bounds: for each partition, `copies` ranks in its walk. */
+/**
+ * Rebalances copies until each member's load is within its bounds.
+ * @param first The unbalanced placement: for each partition, the positions of its holders in its ring walk.
+ */
 function boundLoads(
   walks: readonly (readonly Candidate[])[],
   first: readonly Holders[],
@@ -86,7 +89,7 @@ class BoundedLoads {
   readonly #walks: readonly (readonly Candidate[])[];
   readonly #first: readonly Holders[];
   readonly #bounds: readonly Bounds[];
-  /** For each member: its rank in the walk of each partition that it holds. */
+  /** For each member, maps each partition that it holds to the member's position in that partition's ring walk. */
   readonly #kept: Map<PartitionId, number>[];
 
   constructor(walks: readonly (readonly Candidate[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
@@ -100,11 +103,11 @@ class BoundedLoads {
     }
   }
 
-  /** Moves copies along cheapest paths until no member needs to give or can take one. */
+  /** Moves copies along the cheapest paths, from members that satisfy `gives` to members that satisfy `takes`. */
   shift(gives: (load: number, bounds: Bounds) => boolean, takes: (load: number, bounds: Bounds) => boolean): void {
     const select = (wanted: typeof gives): number[] =>
       this.#bounds.flatMap((bounds, member) => (wanted(this.#kept[member]?.size ?? 0, bounds) ? [member] : []));
-    // Each path moves one copy off a giver, so more paths than copies would mean a cycle.
+    // Each path moves one copy off a source member, so more paths than copies would mean a cycle.
     for (let left = this.holders.length * (this.holders[0]?.length ?? 0); left > 0; left -= 1) {
       const [givers, takers] = [select(gives), select(takes)];
       if (givers.length === 0 || takers.length === 0) return;
@@ -115,7 +118,8 @@ class BoundedLoads {
   }
 
   /**
-   * The cheapest path from any giver to any taker. Label-correcting, because moving a copy back has a negative cost.
+   * Finds the cheapest path from `givers` to `takers`. Uses a label-correcting search, because moving a copy back has a
+   * negative cost.
    */
   #cheapestPath(givers: readonly number[], takers: readonly number[]): readonly Step[] | undefined {
     const cost = new Float64Array(this.#bounds.length).fill(Infinity);
@@ -154,7 +158,7 @@ class BoundedLoads {
     return path;
   }
 
-  /** Two steps of a path may touch the same partition. A step that has become invalid is left to a later path. */
+  /** Applies one step of a path. Skips it if an earlier step changed the same partition and made it invalid. */
   #take(step: Step): void {
     const { partition, from, to } = step;
     const ranks = this.holders[partition];

@@ -11,7 +11,7 @@ const action = fc.oneof(
   fc.record({ kind: fc.constant('due' as const), nowMs: fc.nat(20) }),
 );
 
-test('timers run by time, then order, cancelled ones never', () => {
+test('timers run in order of time, then of creation, and cancelled timers never run', () => {
   fc.assert(
     fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
       const queue = new TimerQueue();

@@ -1,6 +1,6 @@
 /**
- * Simulates users restoring records, as the window offers to: records written on an isolated device whose store was
- * then archived because it predates a tombstone collection.
+ * Simulates a user who accepts the window's offer to restore records. These were written on an isolated device whose
+ * store was later archived for missing a tombstone collection.
  */
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { History } from './history.ts';

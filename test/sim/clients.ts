@@ -38,7 +38,7 @@ const BACKUP_AGE_MS = 4_000;
 const PAGE = 2;
 
 export class Clients {
-  /** When set, no retry and no write step of a merge is started. */
+  /** When set, clients start no retries, and merges do not write their result. */
   isStopped = false;
   readonly #sim: Simulator;
   readonly #history: History;
@@ -82,7 +82,7 @@ export class Clients {
     return this.#known.has(`${name} ${ref.id}`);
   }
 
-  /** Saves a context that did not come from a get or a put. It is taken to cover all currently effective writes. */
+  /** Saves a context that did not come from a get or a put, assuming that it covers all durable writes of the key. */
   keep(name: string, ref: KeyRef, context: string): void {
     this.#known.set(`${name} ${ref.id}`, { context, seen: new Set(this.#history.effective(ref).map(({ id }) => id)) });
   }
@@ -112,7 +112,7 @@ export class Clients {
     this.#attempt(operation, write, known, done);
   }
 
-  /** Like the window, edits only if there is a single version; several versions must be merged first. */
+  /** Edits the text only if it has a single version, as the window does. Several versions must be merged first. */
   #edit(operation: Operation, ref: KeyRef, read: Outcome | undefined, done: Done): void {
     const versions = read?.kind === 'read' ? read.siblings : [];
     const text = versions[0]?.value && new TextDecoder().decode(versions[0].value);

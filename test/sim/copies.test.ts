@@ -1,6 +1,6 @@
 /**
- * A team of three on virtual time, in which one member's folder is cloned or restored from a backup. The transport's
- * rejection of a second process is omitted, because the guarantees must not depend on it.
+ * A team of three on virtual time, in which one member's data folder is cloned or restored from a backup. The real
+ * transport rejects a second process of one member; this one does not, because the guarantees must not depend on that.
  *
  *     ada#1 ── ben ── cleo ── ada#2      no member connects to both clones
  */
@@ -205,7 +205,8 @@ class Lab {
 }
 
 /**
- * Two clones of ada write the key before any peer knows of either. @returns The values that ben and cleo end up with.
+ * Has two clones of ada write one key before any peer connects to either. Returns the values that ben and cleo end up
+ * with.
  */
 function clonedTeam(flaws: DiskFlaws = {}, seed = 1): { lab: Lab; held: string[][] } {
   const lab = new Lab(flaws, seed);
@@ -277,7 +278,7 @@ test('MB-27 a restored backup catches up before it passes data on', () => {
   const old = lab.put('ada#1', 'old');
   lab.run(5_000);
   lab.stop('ada#1');
-  // A key that the others no longer have, as after a delete whose tombstone was reaped.
+  // Add a key that only the backup has, as if the team had deleted it and collected the tombstone.
   const alone = lab.keptDisk('ada');
   lab.start('ada#1', alone);
   lab.put('ada#1', 'reaped', undefined, 'gone');

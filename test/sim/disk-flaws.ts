@@ -6,7 +6,7 @@ export interface DiskFlaws {
   /** Hints are lost on restart. */
   readonly losesHintsAtStart?: boolean;
   readonly servesDamage?: boolean;
-  /** In a query for two or more roots, the first root is cached from the first query and never refreshed. */
+  /** Queries for two or more Merkle roots return a stale cached value for the first root. */
   readonly staleLeaves?: boolean;
   readonly sharesActor?: boolean;
   /** Overwritten rows are never purged, so damage can expose them again. */

@@ -245,7 +245,10 @@ export class Disk {
     return [...new Set([...this.objects.keys(), ...this.#earlier.keyIds()])];
   }
 
-  /** Loses the block with the key's newest state and, at random, the blocks with its leaf and its hints' deletions. */
+  /**
+   * Simulates losing the block with the key's newest state. At random, also loses its Merkle leaf and revives deleted
+   * hints.
+   */
   lose(keyId: string, random: SeededRandom): void {
     const before = this.objects.get(keyId);
     const states = this.#earlier.of(keyId);
@@ -259,7 +262,7 @@ export class Disk {
     if (state !== undefined) {
       this.objects.set(keyId, state);
       this.onObject(state.ref, state.bytes, false);
-      // A write in flight was computed from the state before the loss.
+      // Report the loss again, because a write in flight was computed from the state before the loss.
       this.#lose(keyId);
     }
     for (const hint of this.#earlier.hintsOf(keyId)) if (random.chance(0.5)) this.#putHint(hint);

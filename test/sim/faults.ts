@@ -1,6 +1,6 @@
 /**
- * Applies and undoes each kind of fault. No fault destroys the last copy of anything, because no system could recover
- * from that.
+ * Applies and undoes each kind of fault. Faults never destroy the last copy of any data, since no system could recover
+ * it.
  */
 import type { SimMember } from './member.ts';
 import type { Undo } from './network.ts';
@@ -68,7 +68,7 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
     const random = sim.random.fork('flip');
     for (let turn = 0; turn < amount && keys.length > 0; turn += 1) {
       const key = random.pick(keys);
-      // A backup may have restored a key that the other members have reaped. Damage to that key could not be repaired.
+      // Damage only keys that can be repaired. A key restored from a backup may already be gone from all other members.
       if (isOwnedElsewhere(sim, member, key) && !isForgotten(sim, member, key)) member.disk.flip(key);
     }
     return NOTHING;

@@ -1,7 +1,7 @@
 /**
- * A folder with the settings that the window uses: n = all, w = 2. In some runs, two isolated devices write; then one
- * is lost and removed, and the other is stopped while the rest of the team looks for the write. These runs have no
- * other faults, which could spread the write further or keep it from the two devices.
+ * Adds a bucket with the settings of the window's folders: n = all, w = 2. In some runs, two isolated devices write;
+ * then one is lost and removed, and the other is stopped while the rest of the team reads the key. These runs have no
+ * other faults, which could change which devices get the write.
  */
 import type { SimBucket, Swarm } from './options.ts';
 import { SeededRandom } from './random.ts';

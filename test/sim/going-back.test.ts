@@ -1,4 +1,4 @@
-/** Restoring records to a point in time through the engine, including times that the history cannot answer for. */
+/** Restoring records to a point in time through the engine, including times that the version history does not cover. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KeyRestorer } from '../../main/history/restore-key.ts';
@@ -9,7 +9,7 @@ import { everywhere, ReapingLab } from './reaping-lab.ts';
 
 const MINUTE_MS = 60_000;
 const NAME = { bucket: 'notes', key: 'plan' };
-/** More saves than the history keeps individually. */
+/** More saves than the number of versions that the history keeps. */
 const SAVES = 20;
 
 class Life {
@@ -155,7 +155,7 @@ test('TS-120 a blind deletion leaves no gap in the history', async () => {
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('TS-120 a note is kept if an earlier note of that name was reaped', async () => {
+test('TS-120 a note is kept if the tombstone of an earlier note of that name was collected', async () => {
   const lab = new ReapingLab();
   const life = new Life({}, lab);
   life.save('list of spring');

@@ -61,7 +61,8 @@ export class Goings {
   #seeOff(member: SimMember): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
       if (this.#sim.gone.has(member.name)) return undefined;
-      // Also retire a member whose disk was lost meanwhile, since it would need another invitation.
+      // Wait only for the peers, not for the member: one that lost its disk meanwhile cannot rejoin uninvited and is
+      // retired too.
       if (!this.#isKnownToAll(member.name)) return this.#seeOff(member);
       this.#sim.retire(member);
       this.#left.add(member.name);

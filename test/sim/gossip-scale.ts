@@ -32,11 +32,13 @@ export interface GossipFigures {
   readonly sentMessages: number;
   readonly sentBytes: number;
   readonly receivedBytes: number;
-  /** Mean silence of unconnected members, divided by the gap that the gossip pace assumes. */
+  /**
+   * The mean time since a member last had news of an unconnected peer, relative to the interval that gossip assumes.
+   */
   readonly newsGap: number;
   /** Bytes that the busiest member received. */
   readonly receivedBytesMax: number;
-  /** Pairs (observer, live member) with a wrong liveness in any sample. */
+  /** The number of (observer, live member) pairs in which the observer misjudged the member in any sample. */
   readonly falseAlarms: number;
   readonly looks: number;
   readonly seconds: number;
@@ -51,7 +53,7 @@ interface Idle {
 
 const OPENS = 8;
 const REST_STEP_BEATS = 5;
-/** Two steps that differ by less than this count as equal, since message content is random. */
+/** Traffic is steady once two consecutive samples differ by less than this fraction. Message sizes vary at random. */
 const REST_DIFFERENCE = 0.02;
 const REST_BEATS_MAX = 100;
 const IDLE_BEATS_MIN = 20;
@@ -142,7 +144,7 @@ function measureIdle(
   };
 }
 
-/** Mean silence of members that are not connected. */
+/** The mean number of beats since a member last had news of a peer that it is not connected to. */
 function meanSilenceBeats({ members, nowMs, beatMs }: GossipTeam): number {
   let [silentMs, pairs] = [0, 0];
   for (const { core } of members.values()) {

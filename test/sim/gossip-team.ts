@@ -36,7 +36,7 @@ interface Life {
   readonly boot: string;
 }
 
-/** Keeps even small teams sparsely connected, so that they behave like large ones. */
+/** Limits connections even in small teams, so that they gossip like large ones. */
 const CONFIG = { ...DEFAULT_CONFIG, connectedMembersMax: 4 };
 const LATENCY_MS = 2;
 const CLOSED_WITHIN_MS = 30;

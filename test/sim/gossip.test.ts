@@ -3,10 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { measureGossip } from './gossip-scale.ts';
 
-/** Measured: at most 0.4 for up to 10,000 members with 10 % message loss. */
+/**
+ * Limit on gossip rounds divided by log₂ of the team size. Measured: at most 0.4, up to 10,000 members and 10 % message
+ * loss.
+ */
 const ROUNDS_A_DOUBLING_MAX = 0.75;
 const BYTES_A_SECOND_MAX = 6_000;
-/** Exchanges started and answered; the gossip pace bounds both. */
+/** Counts both the exchanges that a member starts and those that it answers. */
 const MESSAGES_A_SECOND_MAX = 9;
 
 for (const [members, loss] of [

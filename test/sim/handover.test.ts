@@ -1,4 +1,7 @@
-/** QP-13, TR-8: a copy that a running request may still report is kept, even if the key's owners already have it. */
+/**
+ * QP-13, TR-8: a fallback keeps its copy while a running request may still count it, even if the key's owners have the
+ * key.
+ */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -10,7 +13,7 @@ import { SeededRandom } from './random.ts';
 const REQUEST_MAX_MS = 60_000;
 const REF = keyRef('notes', 'k', PARTITIONS);
 
-/** A fallback took a write while one owner was offline, and that owner has since caught up. */
+/** Sets up a team in which a fallback stored a write for an offline owner, and that owner has since caught up. */
 function afterStandIn(): { readonly lab: Lab; readonly standIn: string; readonly writtenMs: number } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], config: { requestTimeoutMaxMs: REQUEST_MAX_MS } });
   const [coordinator = '', , away = ''] = lab.primaries(REF);
@@ -33,7 +36,7 @@ test('QP-13 a fallback keeps its copy while a request may be running', () => {
   assert.ok(lab.queue.nowMs - writtenMs > REQUEST_MAX_MS, `after ${lab.queue.nowMs - writtenMs} ms`);
 });
 
-test('QP-13 a restarted fallback keeps its copy for as long', () => {
+test('QP-13 a fallback keeps its copy for the full request timeout after a restart', () => {
   const { lab, standIn, writtenMs } = afterStandIn();
   lab.member(standIn).crash();
   lab.member(standIn).start();
@@ -41,7 +44,7 @@ test('QP-13 a restarted fallback keeps its copy for as long', () => {
   assert.ok(lab.queue.nowMs - writtenMs > REQUEST_MAX_MS, `after ${lab.queue.nowMs - writtenMs} ms`);
 });
 
-test('TR-8 a key is not dropped where it is needed again', () => {
+test('TR-8 a member stops dropping keys when it becomes their owner again', () => {
   const lab = new Lab({
     up: ['ada', 'ben', 'cleo', 'dan'],
     buckets: { notes: 2 },
@@ -62,7 +65,7 @@ test('TR-8 a key is not dropped where it is needed again', () => {
   }
   lab.until('somebody drops what moved', () => first !== undefined);
   lab.run(100);
-  // Only requests already in flight with the first may still drop their keys, which are then fetched again.
+  // Only drop requests that were already in flight may still complete. Their keys are then fetched again.
   assert.ok(
     (first?.after.length ?? 0) < 32,
     `${first?.after.length} keys were dropped after it had become their owner`,

@@ -41,7 +41,7 @@ function missing(lab: Lab, ref: KeyRef, copies: readonly { readonly member: stri
   return copies.map(({ member }) => member).filter((member) => !lab.member(member).disk.objects.has(ref.id));
 }
 
-test('HH-6 hints stop at their bound, and writes go on', () => {
+test('HH-6 hints stop at their size limit, and writes continue', () => {
   const { lab, keys, away } = withOneAway();
   const refusals = new Set<string>();
   lab.onMessage = (from, _to, message: Message) => {

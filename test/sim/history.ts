@@ -22,7 +22,10 @@ export interface WriteRecord {
   readonly dots: Map<string, WrittenDot>;
   /** True if the client supplied a write id, which identifies retries on other members. */
   hasId: boolean;
-  /** True if the write reached a disk that was not due to be archived for predating a tombstone collection. */
+  /**
+   * True if the write reached an up-to-date disk. A disk that missed a tombstone collection will be archived and does
+   * not count.
+   */
   isKept: boolean;
   isAcknowledged: boolean;
   /** The owners that a reply named as holding the write. */
@@ -40,7 +43,7 @@ export interface WrittenDot {
   /** When the dot first became durable on any disk. */
   readonly madeMs: number;
   /**
-   * False if the dot reached only a clone's disk, or was on only one of the two folders when that folder was retired.
+   * False if the dot was lost with a clone: it reached only the clone, or only the data folder that was later retired.
    */
   isWithMember: boolean;
 }
@@ -48,7 +51,7 @@ export interface WrittenDot {
 /** True if the process's disk predates a tombstone collection. The process archives the disk once it learns of that. */
 export type IsBehind = (process: string) => boolean;
 
-/** True if, by `byMs`, some disk had reaped a deletion that had this dot or had seen it. */
+/** True if, by `byMs`, some disk had collected a tombstone that has this dot or replaced it. */
 export type IsForgotten = (keyId: string, dot: Dot, byMs?: number) => boolean;
 
 export class History {
@@ -74,7 +77,7 @@ export class History {
     this.#nowMs = nowMs;
   }
 
-  /** True if the write is a reaped deletion, which need not be visible anywhere. */
+  /** True if the write is a deletion whose tombstone was collected, so it need not be visible anywhere. */
   isReaped({ ref, value, dots }: WriteRecord, byMs?: number): boolean {
     const lasting = lastingDots(dots);
     return (
@@ -83,8 +86,8 @@ export class History {
   }
 
   /**
-   * True if `a` beats `b` under last-writer-wins. A reaped deletion, and the writes reaped with it, cannot beat a write
-   * made after the reaping.
+   * True if `a` beats `b` under last-writer-wins. A collected tombstone, and the writes that it replaced, cannot beat a
+   * write made after the tombstone was collected.
    */
   wins(a: WriteRecord, b: WriteRecord): boolean {
     const madeMs = Math.max(...[...b.dots.values()].map((dot) => dot.madeMs));
@@ -102,7 +105,7 @@ export class History {
     return this.writesOf(write.ref).some((other) => this.mayReplace(other, write));
   }
 
-  /** True if a reaped deletion had replaced the dot, which must then never reappear. */
+  /** True if the dot was replaced by a tombstone that has been collected. Such a dot must never reappear. */
   isReplacedByReaped(ref: KeyRef, dot: Dot): boolean {
     return this.#isForgotten(ref.id, dot);
   }
@@ -170,7 +173,7 @@ export class History {
       const name = dotName(dot);
       write.isKept ||= identityOf(process) === process && !this.#isBehind(process);
       const isOnce = writeId.startsWith(NO_RETRY);
-      // An import assigns an id to a write that had none, but the writes that replaced it do not know that id.
+      // Ignore an id that an import assigned, because the writes that replaced the original do not know it.
       write.hasId ||= !isOnce && write.isImported !== true;
       demand(
         !isOnce || write.isImported === true || write.dots.size === 0 || write.dots.has(name),
@@ -184,7 +187,7 @@ export class History {
     }
   }
 
-  /** Marks the dots that disappear with a retired folder: those it had seen of the key that exist nowhere else. */
+  /** Marks as lost the key's dots that a retired data folder had and that exist on no other disk. */
   takenAway(keyId: string, known: CausalContext, isElsewhere: (dot: Dot) => boolean): void {
     for (const { dots } of this.#writesOfKey.get(keyId) ?? []) {
       for (const written of dots.values())
@@ -251,9 +254,10 @@ export class History {
 }
 
 /**
- * True if the write was lost legitimately. Either it reached only a clone that has stopped for good (a user could bring
- * the clone's records in as a new member, but the simulator does not), or it was never acknowledged and reached only a
- * disk that was archived for predating a tombstone collection.
+ * True if losing the write is allowed, which is so in two cases:
+ * - It reached only a clone that has stopped for good. A user could recover it by adding the clone as a new member, but
+ *   the simulator does not.
+ * - It was never acknowledged, and reached only a disk that was archived for missing a tombstone collection.
  */
 export function isGone({ dots, isKept, isAcknowledged }: WriteRecord): boolean {
   return dots.size > 0 && (lastingDots(dots).length === 0 || (!isKept && !isAcknowledged));

@@ -1,4 +1,4 @@
-/** The progress checker (I7) allows for the limited write throughput of a single key. */
+/** Tests that the progress checker (I7) tolerates timeouts caused by a long queue of writes to one key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playScenario } from '../scenarios/scenario.ts';

@@ -12,7 +12,7 @@ export interface Caught {
 
 export function huntMutant({ tamper, more, suits }: Mutant, first: number, count: number): Caught | undefined {
   for (let seed = first; seed < first + count; seed += 1) {
-    // Disable features that play no part in most failures; they would only delay the first failing seed.
+    // Disable features that most mutants do not need, so that a failing seed is found sooner.
     const swarm = drawSwarm(seed, {
       exports: false,
       joinerCrashes: false,

@@ -36,7 +36,7 @@ export interface LabOptions {
   /** The established members. */
   readonly up: readonly string[];
   readonly buckets?: Readonly<Record<string, BucketSettings['n']>>;
-  /** Start with empty stores, like a founder, with no record that they hold all their partitions. */
+  /** Start with empty stores, as a founder does, without the ledger row that marks all partitions as fetched. */
   readonly isFounding?: boolean;
   readonly config?: Partial<NodeConfig>;
   readonly partitions?: number;

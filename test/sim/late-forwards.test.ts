@@ -45,7 +45,7 @@ test('CV-11 a waking device does not apply an abandoned write', () => {
   lab.member(first).freeze();
   let last = lab.put('notes', key, '0', 'dan');
   lab.until('others know that it is away', () => lab.core('dan').team.liveness(first) !== 'alive');
-  // More edits than an object remembers write ids for.
+  // Make more edits than the number of write ids that an object remembers.
   for (let edit = 1; edit <= 12; edit += 1) {
     assert.equal(last?.kind, 'written');
     last = lab.put('notes', key, `${edit}`, 'dan', { context: last.context });

@@ -1,4 +1,4 @@
-/** Hints that a write stores when it times out, after a later write to the same key. */
+/** Tests hints that are stored late: a write times out after the same key has been written again. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeObject } from '../../p2p/causality/object-codec.ts';

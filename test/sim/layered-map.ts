@@ -49,7 +49,7 @@ export class LayeredMap<K, V> extends Map<K, V> {
     return values.values();
   }
 
-  /** Most maps have nothing beyond the base. */
+  /** Fast path: most maps have no entries of their own. */
   #get(key: K): V | undefined {
     return super.size === 0 ? undefined : super.get(key);
   }

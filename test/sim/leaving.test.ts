@@ -1,4 +1,4 @@
-/** TR-30 to TR-33: every write that a leaving member acknowledged, or counts as a copy of, stays in the team. */
+/** TR-30 to TR-33: a departure loses no write that the leaving member acknowledged or was counted as holding. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';

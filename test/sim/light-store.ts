@@ -118,7 +118,7 @@ export class LightStore {
       }
       case 'hints':
         return { kind: 'hints', hints: [] };
-      // No key of this store was ever written twice.
+      // Returns an empty history, because this store keeps no earlier versions.
       case 'history':
         return { kind: 'history', versions: [], keptAt: [], isWhole: true };
       default:

@@ -31,7 +31,7 @@ test('waiting writes survive a kill, not a replaced disk', () => {
   assert.equal(it.meta('m').length, 1);
 });
 
-test('a slow disk is behind until its writes are done', () => {
+test('a slow disk reports a backlog until its writes finish', () => {
   const { queue, it, commit } = disk(10);
   it.slowness = 1_000;
   commit();

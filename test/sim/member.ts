@@ -22,7 +22,7 @@ import type { Trace } from './trace.ts';
 import { demand, Violation } from './violation.ts';
 
 export interface MemberInit {
-  /** The process name. A clone's differs from its member's. */
+  /** The process name. It equals the member's name, except for a clone. */
   readonly name: string;
   readonly queue: EventQueue;
   readonly random: SeededRandom;
@@ -58,7 +58,7 @@ export class SimMember {
   readonly name: string;
   readonly disk: Disk;
   node: Node | undefined;
-  /** Keys that the member is about to reap, with the agreement of all members. */
+  /** Keys whose tombstones this member is about to delete, after all members have voted for it. */
   readonly forgetting = new Set<string>();
   /** Set if the weight has changed since the first start. */
   weight: number | undefined;

@@ -12,7 +12,7 @@ import { MERGED } from '../../p2p/write-id.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const textOf = (value: Uint8Array | undefined): string | undefined => value && new TextDecoder().decode(value);
-/** More versions than a replica keeps, apart from landmarks. */
+/** More saves than the number of recent versions that a replica keeps. */
 const SAVES = 14;
 
 function read(lab: Lab, name: string): ReadOutcome {

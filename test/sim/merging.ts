@@ -76,7 +76,8 @@ export class Merging {
           done(outcome);
         });
       },
-      // The merge queue survives a simulated crash; the default settings turn its pending merges into no-ops.
+      // The merge queue survives a simulated crash, so return the default settings, which disable auto-merge, while the
+      // member is down.
       bucketSettings: (bucket) =>
         member.node === undefined ? DEFAULT_SETTINGS : this.#team(member).buckets.settings(bucket),
       ownersOf: (bucket, key) => {
@@ -102,7 +103,7 @@ export class Merging {
     };
   }
 
-  /** Identical merges by several members count as one write. */
+  /** Records a merge in the history. Identical merges by several members count as one write. */
   #begin(
     ref: KeyRef,
     { writeId = '', value }: { readonly writeId?: string; readonly value: Uint8Array | undefined },

@@ -29,7 +29,7 @@ test('AE-6 traffic grows with the difference and the logarithm of the key count'
   }
 });
 
-test('AE-6 a store that contradicts its tree is noticed', () => {
+test('AE-6 rewriting a key changes the bytes in the test store', () => {
   const keys = new ManyKeys(100, PARTITIONS);
   const store = new LightStore(keys);
   const ref = keys.ref(5);

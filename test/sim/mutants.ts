@@ -1,5 +1,5 @@
 /**
- * Deliberate defects, each of a kind that has lost data in practice. They show that every checker can fail. Where two
+ * Deliberate defects, each of a kind that has lost data in practice. They show that every checker can fail. If two
  * mechanisms back each other up (hints and anti-entropy), a mutant breaks both, since either would mask a defect in the
  * other.
  *

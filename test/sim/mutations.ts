@@ -38,7 +38,7 @@ export function replacesNothing({ context: _context, ...put }: PutCommand): PutC
   return put;
 }
 
-/** Defect: each member's merge has its own id and text, and so is a separate write. */
+/** Defect: each member gives its auto-merge a different id and text, so concurrent merges conflict. */
 export function namesItsMerge(put: PutCommand, member: string): PutCommand {
   return {
     ...put,
@@ -213,7 +213,7 @@ export function keepsHintsUnsafely({ core }: Node): void {
   };
 }
 
-/** Defect: a peer's request counts as in flight forever. */
+/** Defect: finished peer requests never release their slot in the limiter. */
 export function keepsPeerWork({ core, peerLimiter }: Node): void {
   const take = peerLimiter.take.bind(peerLimiter);
   peerLimiter.take = (from, request, work) => {
@@ -229,7 +229,7 @@ export function leaksRequests({ core }: Node): void {
   core.kernel.forget = () => undefined;
 }
 
-/** Defect: writes that a lost store had acknowledged are assumed to be on all remaining owners. */
+/** Defect: ignores lost stores, and assumes that the writes they acknowledged are on all remaining owners. */
 export function forgetsLostStores({ core }: Node): void {
   core.team.lostStores.update = () => undefined;
 }
@@ -269,14 +269,14 @@ export function swallowsWrites({ core }: Node): void {
   };
 }
 
-/** Defect: deletions are reaped without the consent or signature of offline members. */
+/** Defect: deletes tombstones without the votes or epoch signatures of offline members. */
 export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): void {
   const { proofs } = core.fencing.epoch;
   tombstoneCollector.others = () => core.team.alivePeers();
   proofs.coverTeam = (epoch) => core.team.alivePeers().every((member) => proofs.epochOf(member) >= epoch);
 }
 
-/** Defect: one round of consent suffices to reap, with no seal, recheck or quiet period. */
+/** Defect: deletes tombstones after one vote, skipping the seal phase, recheck and quiet period. */
 export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   Object.assign(core.kernel.config, { reapQuietMs: 0 });
   const askAll = tombstoneCollector.askAll.bind(tombstoneCollector);
@@ -285,7 +285,7 @@ export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   votes.mayGo = ({ isHeld }) => isHeld;
 }
 
-/** Defect: writes made after the consent are dropped along with the deletion. */
+/** Defect: deleting a tombstone also deletes any write made to its key after the vote. */
 export function dropsWhatever(node: Node): void {
   sealsNothing(node);
   const { core, votes } = node;
@@ -302,7 +302,7 @@ export function dropsWhatever(node: Node): void {
   };
 }
 
-/** Defect: a stale store is treated as current, and its data is trusted. */
+/** Defect: a store that missed a tombstone collection is treated as current instead of being archived. */
 export function ignoresHorizons({
   core: {
     fencing: { epoch },

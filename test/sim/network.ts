@@ -52,7 +52,7 @@ const DIAL_MS = 1_000;
 const NOTICED_MS = 2_000;
 /** Mean latency of a healthy network, low enough that no slow reply causes suspicion. */
 const WELL_MS = 20;
-/** A request and a reply that each take longer than this may cause a timeout. */
+/** A round trip may time out if both the request and the reply take longer than this. */
 const LATE_MS = 500;
 /** A single frame that takes longer than this may arrive after a read has given up on its sender. */
 const OVERDUE_MS = 1_000;
@@ -210,7 +210,7 @@ export class Network {
     for (const to of this.#processes) if (identityOf(to) === to && to !== own) this.send(from, to, frame);
   }
 
-  /** A process with no connection to the original sends to the clone. */
+  /** Sends the frame to the member's clone. Used when the sender has no connection to the original. */
   #sendToClone(from: string, to: MemberId, frame: Uint8Array): void {
     const connection = this.#connections.get(pairOf(from, cloneOf(to)));
     if (connection !== undefined && this.#carries(connection, from)) this.#transmit(connection, from, frame);
@@ -274,7 +274,7 @@ export class Network {
     if (!connection.isOpen || this.#clogged.has(`${lane.from} ${lane.to}`)) return;
     const rate = this.#rateOf(lane.from, lane.to);
     if (rate === undefined) {
-      // This includes the frame that was in transit while the link was slow.
+      // The link is no longer throttled: deliver all held frames, including the one in transit.
       lane.carried = undefined;
       for (const frame of lane.held.splice(0)) this.#deliver(connection, lane, frame);
       return;

@@ -4,7 +4,7 @@ import type { FaultKind } from './fault-kinds.ts';
 
 export interface SimOptions {
   readonly seed: number;
-  /** Distinguishes teams when sealing contexts. Defaults to 0. */
+  /** Selects the team's key for sealing context tokens. Defaults to 0. */
   readonly team?: number;
   /** The number of initial members. */
   readonly members: number;
@@ -27,12 +27,12 @@ export interface SimOptions {
   readonly syncMs: number;
   /** Maximum difference between wall clocks. */
   readonly clockSkewMs: number;
-  /** Length of a day for the purpose of ageing tombstones. */
+  /** The simulated length of a day, used to age tombstones. */
   readonly reapDayMs: number;
   readonly reapQuietMs: number;
   /** Limit on the size of the hints on each disk. */
   readonly hintBytesMax: number;
-  /** A direction, as `from to`, that loses all frames throughout the progress phase. */
+  /** A link, written `from to`, that loses all frames in that direction throughout the progress phase. */
   readonly lastingCut: string | undefined;
   /** Members that emulate the first release, which has no auto-merge. */
   readonly released: readonly string[];

@@ -19,7 +19,7 @@ function write(sim: Simulator, { bucket, key }: KeyRef, by: string): void {
   sim.run(100);
 }
 
-/** Copies a key directly, giving the state after a fetch or a hint but before the two holders are compared. */
+/** Copies a key from disk to disk, simulating a fetch or a hint delivery that anti-entropy has not yet confirmed. */
 function copy(sim: Simulator, { id }: KeyRef, from: string, to: string): void {
   const stored = sim.member(from).disk.objects.get(id);
   assert.ok(stored !== undefined);
@@ -30,7 +30,7 @@ function suffer(sim: Simulator, kind: FaultKind, who: string): void {
   new Faults(sim).begin({ type: 'fault', atMs: 0, kind, who: [who], forMs: 60_000, amount: 1 });
 }
 
-test('a copy due to be dropped does not permit damage', () => {
+test('a key is not damaged if its only other copy is about to be dropped', () => {
   const sim = quietTeam(1);
   sim.join('dan');
   for (

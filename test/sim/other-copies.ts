@@ -39,7 +39,8 @@ export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: strin
 }
 
 /**
- * The `versionName` of each write that no other disk has. A fallback may have replaced a version that it never stored.
+ * Returns the `versionName` of each version that only this member's disk has. A fallback may replace a version without
+ * ever storing it.
  */
 export function versionsOnlyOn(sim: Simulator, member: SimMember): readonly string[] {
   const others = new Set([...sim.members.values()].filter((other) => other !== member).flatMap(versionsOn));
@@ -65,15 +66,15 @@ function versionsOn({ disk }: SimMember): readonly string[] {
   return [...current, ...earlier];
 }
 
-/** True if the member's copy of the key holds a write that the team has reaped. */
+/** True if the member's copy of the key holds a write that tombstone collection has removed from the team. */
 export function isForgotten(sim: Simulator, member: SimMember, keyId: string): boolean {
   const bytes = member.disk.objects.get(keyId)?.bytes;
   return bytes !== undefined && decoded(bytes).siblings.some(({ dot }) => sim.isForgotten(keyId, dot));
 }
 
 /**
- * True if the member's copy of the key is also undamaged on a disk in `among`, or was deleted and reaped. Members that
- * may have to archive their store, or that have left, do not count.
+ * True if the member's copy of the key is also undamaged on a disk in `among`, or was removed by tombstone collection.
+ * Ignores members that have left or may have to archive their store.
  */
 function isCopied(sim: Simulator, member: SimMember, keyId: string, among: readonly SimMember[]): boolean {
   const others = among.filter((other) => other !== member && !sim.mayFallBehind(other) && !saysGone(other, other.name));

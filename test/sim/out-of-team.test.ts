@@ -1,4 +1,4 @@
-/** TR-14: a coordinator that is removed during a write does not complete the write as a ring of one. */
+/** TR-14: a coordinator that is removed from the team during a write must not acknowledge the write on its own. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';

@@ -10,7 +10,10 @@ import { SeededRandom } from './random.ts';
 import type { Operation } from './step.ts';
 
 const BUCKET = 'papers';
-/** With fewer versions kept, the common ancestor may be gone, which forces a manual merge. */
+/**
+ * The minimum history length for auto-merge checks. With fewer versions the common ancestor may be gone, forcing a
+ * manual merge.
+ */
 export const MANY_VERSIONS = 10;
 /** Fewer than the versions that the bucket keeps, so the common ancestor is always available. */
 const EDITS_MAX = 9;
@@ -85,7 +88,7 @@ export function drawEdits({ seed, safetyMs, papers }: Swarm, names: readonly str
   );
 }
 
-/** Checks the key too, because the progress checker also writes to this bucket. */
+/** True for the keys of these texts. The bucket alone is not enough, because the progress checker also writes to it. */
 export function isPaper({ bucket, key }: Pick<KeyRef, 'bucket' | 'key'>): boolean {
   return bucket === BUCKET && /^p\d$/.test(key);
 }

@@ -103,7 +103,7 @@ test('TR-12 the joining member counts as one of the next owners', () => {
   );
 });
 
-test('TR-12 a write to all includes the joining member', () => {
+test('TR-12 a write with w = all waits for the joining member', () => {
   const change = joining();
   const { lab, ref, stays } = change;
   const free = lab.network.clog(stays, 'eve');
@@ -115,7 +115,7 @@ test('TR-12 a write to all includes the joining member', () => {
   assert.ok(lab.member('eve').disk.objects.has(ref.id));
 });
 
-test('TR-12 a dead joiner delays only writes to all', () => {
+test('TR-12 a crashed joining member delays only writes with w = all', () => {
   for (const [w, withinMs] of [
     [2, 300],
     [3, 6_000],
@@ -177,7 +177,7 @@ test('TR-12 a next owner with a hung disk delays a write only briefly', () => {
 test('TR-12 a write that the next owner has not stored delays reads of its key', () => {
   const team = ['ada', 'ben', 'cleo', 'dan'];
   const lab = new Lab({ up: team });
-  // All members, including dan, see him as having fetched everything and about to be up.
+  // Make all members, including dan, believe that dan has fetched everything and is about to be up.
   const full = lab.core('ada').team.placement;
   const without = new Placement(
     full.members.filter(({ member }) => member !== 'dan'),

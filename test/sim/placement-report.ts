@@ -18,7 +18,9 @@ import { TokenRing } from './token-ring.ts';
 
 export const PARTITIONS = 1_024;
 export const COPIES = 3;
-/** Beyond this size only the last joiner chooses its seed, because growing the team member by member takes hours. */
+/**
+ * In larger teams only the last member picks its ring seed, because growing the team one member at a time takes hours.
+ */
 const GROWN_MAX = 100;
 const LEAVERS_TRIED = 5;
 

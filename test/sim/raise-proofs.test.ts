@@ -1,4 +1,4 @@
-/** SC-30 to SC-32: a store is archived only on the evidence of its own member's signature. */
+/** SC-30 to SC-32: a member archives its store only if peers present an epoch that the member itself has signed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EPOCH_MAX } from '../../p2p/bounds.ts';
@@ -6,7 +6,7 @@ import { signEpoch } from '../../p2p/fencing/signed-epochs.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { ALL, everywhere, ReapingLab } from './reaping-lab.ts';
 
-test('SC-31 an agreement counts only with the member’s own signature', () => {
+test('SC-31 a vote counts only with the voter’s own signature', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -90,7 +90,7 @@ test('SC-34 forged boots of other members stop no member', () => {
   }
 });
 
-test('SC-32 one older member convinces a restored store', () => {
+test('SC-32 one peer’s epoch proofs are enough to archive a restored store', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);
@@ -107,7 +107,7 @@ test('SC-32 one older member convinces a restored store', () => {
     'it is sure again',
     () => lab.core('cleo').fencing.epoch.isSure && lab.core('cleo').fencing.epoch.minEpoch > 0,
   );
-  // From then on cleo can present the same proofs to others, although her store was empty.
+  // Cleo now holds the epoch proofs too and can present them to others, although her new store started empty.
   lab.run(5_000);
   for (const name of ALL)
     assert.ok(lab.core('cleo').fencing.epoch.proofs.epochOf(name) >= lab.core('ben').fencing.epoch.minEpoch, name);

@@ -63,7 +63,7 @@ test('AE-8 a temporary read error loses no acknowledged write', () => {
   ]);
 });
 
-test('RP-4 an unreadable deletion does not count as gone', () => {
+test('RP-4 an unreadable tombstone is not reported as dropped', () => {
   const lab = onlyAdaHasIt();
   let answer: readonly boolean[] | undefined;
   lab.member('ada').node?.votes.dropKey(REF, new Uint8Array(8), (isDropped, isGone) => {

@@ -19,8 +19,8 @@ interface Behind {
 }
 
 /**
- * Three members keep every key. Ben has lost these keys without his leaves showing it, and refuses ada's background
- * requests.
+ * Sets up three members that keep every key. Ben has lost `count` keys without his Merkle tree showing it, and refuses
+ * ada's background requests.
  */
 function behind(count: number): Behind {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { peerRequestsMax: 1 } });

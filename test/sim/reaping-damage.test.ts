@@ -1,10 +1,13 @@
-/** Records that are unreadable when their deletion is reaped, at which point no other member has a copy. */
+/**
+ * Tests records that become unreadable during tombstone collection, when no other member has a copy to repair them
+ * from.
+ */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LabOptions } from './lab.ts';
 import { ALL, CONFIG, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
 
-/** A lab with a deletion that is almost old enough to reap, and the member that will propose reaping it. */
+/** Sets up a tombstone that is almost old enough to collect, and returns the member that will propose collecting it. */
 function labWithDeletion(config: LabOptions['config'] = {}): {
   readonly lab: ReapingLab;
   readonly proposer: string;
@@ -29,7 +32,7 @@ function beforeDrop(lab: ReapingLab, act: () => void, who?: string): void {
 }
 
 for (const role of ['proposer', 'other'] as const) {
-  test(`AE-30 a deletion damaged after the consent is still reaped, at the ${role}`, () => {
+  test(`AE-30 a tombstone damaged after the vote is still collected, at the ${role}`, () => {
     const { lab, proposer, others } = labWithDeletion();
     const { disk } = lab.member(role === 'proposer' ? proposer : (others.at(-1) ?? ''));
     beforeDrop(lab, () => disk.flip(refOf('k').id));
@@ -81,7 +84,7 @@ test('AE-30 a damaged newer record is repaired, not dropped', () => {
   );
 });
 
-test('RP-4 a deletion that one member could not read is reaped later', () => {
+test('RP-4 a tombstone that one member could not read is collected later', () => {
   const {
     lab,
     proposer,
@@ -101,7 +104,7 @@ test('RP-4 a deletion that one member could not read is reaped later', () => {
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
-test('RP-4 a drop whose answer was lost is confirmed again', () => {
+test('RP-4 a drop request is repeated if its reply is lost', () => {
   // The long interval keeps anti-entropy from restoring the deletion before the second request.
   const {
     lab,

@@ -1,4 +1,4 @@
-/** A team for testing tombstone reaping, in which days pass by jumps of the wall clocks. */
+/** A team for testing tombstone collection. Days pass by advancing the wall clocks. */
 import assert from 'node:assert/strict';
 import { clockHash, decodeObject } from '../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -8,7 +8,7 @@ import type { LabOptions } from './lab.ts';
 import { Lab, PARTITIONS } from './lab.ts';
 
 export const DAY_MS = 86_400_000;
-/** Days pass instantly, so the member's date must be allowed to advance a day at a time. */
+/** Test days pass instantly, so each member's trusted date must be allowed to advance by a whole day at once. */
 export const CONFIG = { reapIntervalMs: 5_000, reapQuietMs: 10_000, dateFollowsBy: DAY_MS };
 export const ALL = ['ada', 'ben', 'cleo'];
 export const refOf = (key: string): KeyRef => keyRef('notes', key, PARTITIONS);
@@ -51,7 +51,8 @@ export class ReapingLab extends Lab {
   }
 
   /**
-   * Sends a member ada's reap requests for a key, in the next epoch. `ask` returns the indexes of the keys agreed to.
+   * Prepares tombstone collection requests from ada to `to`, for one key in the next epoch. The returned `ask` sends
+   * one phase and returns the indexes of the accepted keys.
    */
   proposal(to: string, key: string) {
     const node = this.member(to).node ?? assert.fail(`${to} does not run`);

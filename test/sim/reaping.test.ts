@@ -1,4 +1,4 @@
-/** Reaping deletions by unanimous consent, in small teams on virtual time. Days pass by jumps of the wall clocks. */
+/** Tombstone collection by unanimous vote, in small teams on virtual time. Days pass by advancing the wall clocks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
@@ -6,7 +6,7 @@ import { signEpoch } from '../../p2p/fencing/signed-epochs.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { ALL, CONFIG, DAY_MS, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
 
-test('RP-2 RP-4 an old deletion is forgotten everywhere, with its history', () => {
+test('RP-2 RP-4 an old tombstone is removed everywhere, with the key’s history', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -21,7 +21,7 @@ test('RP-2 RP-4 an old deletion is forgotten everywhere, with its history', () =
   assert.deepEqual(lab.reaping(), { waiting: 0, blockedBy: [] });
 });
 
-test('RP-10 a store with a slow purge agrees later', () => {
+test('RP-10 a store with a slow purge delays tombstone collection but does not block it', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -31,7 +31,7 @@ test('RP-10 a store with a slow purge agrees later', () => {
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
-test('RP-10 nothing is purged for released keys', () => {
+test('RP-10 nothing is purged for keys withdrawn from tombstone collection', () => {
   const lab = new ReapingLab();
   let purges = 0;
   for (const { disk } of lab.members.values()) {
@@ -54,7 +54,7 @@ test('RP-10 nothing is purged for released keys', () => {
   assert.equal(purges, 0);
 });
 
-test('RP-2 a longer history keeps deletions as long', () => {
+test('RP-2 tombstones are kept for as long as the bucket’s history', () => {
   const lab = new ReapingLab();
   assert.equal(
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { historyDays: 60 } })?.kind,
@@ -86,7 +86,7 @@ test('RP-1 a revived key’s age restarts when it is deleted again', () => {
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
-test('RP-3 RP-8 nothing is forgotten during a long absence', () => {
+test('RP-3 RP-8 no tombstone is collected while a member is offline', () => {
   const lab = new ReapingLab();
   for (const key of ['gone', 'again', 'late']) lab.put('notes', key, `old ${key}`);
   lab.run(5_000);
@@ -111,7 +111,7 @@ test('RP-3 RP-8 nothing is forgotten during a long absence', () => {
   assert.ok(again.siblings.every(({ value }) => value === undefined || new TextDecoder().decode(value) === 'new'));
 });
 
-test('RP-9 one member counts each waiting deletion and its reasons', () => {
+test('RP-9 each waiting tombstone is counted by one member, with the reason', () => {
   const lab = new ReapingLab();
   const keys = Array.from({ length: 12 }, (_, index) => `k${index}`);
   const mine = (name: string): number => keys.filter((key) => lab.primaries(refOf(key))[0] === name).length;
@@ -136,7 +136,7 @@ test('RP-9 one member counts each waiting deletion and its reasons', () => {
   assert.deepEqual(ALL.map(status), [all, all, all]);
 });
 
-test('RP-9 a member that disagrees is named', () => {
+test('RP-9 the status names a member that votes against collecting a tombstone', () => {
   const lab = new ReapingLab();
   const key =
     Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => lab.primaries(refOf(one))[0] === 'ada') ??
@@ -156,7 +156,7 @@ test('RP-9 a member that disagrees is named', () => {
   assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), { waiting: 0, reaped: 0, blockedBy: [] });
 });
 
-test('RP-3 any hint for the key prevents reaping it', () => {
+test('RP-3 any hint for a key prevents collecting its tombstone', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   const object = lab.member('ben').disk.objects.get(refOf('k').id)?.bytes ?? new Uint8Array();
@@ -171,7 +171,7 @@ test('RP-3 any hint for the key prevents reaping it', () => {
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
-test('RP-3 RP-4 a write between the consents cancels them', () => {
+test('RP-3 RP-4 a write between two votes cancels tombstone collection', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -198,7 +198,7 @@ test('RP-3 RP-4 a write between the consents cancels them', () => {
   );
 });
 
-test('RP-4 a write after the last consent survives', () => {
+test('RP-4 a write after the last vote survives tombstone collection', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -221,7 +221,7 @@ test('RP-4 a write after the last consent survives', () => {
   );
 });
 
-test('RP-5 objects read before a consent are refused permanently', () => {
+test('RP-5 objects read before a tombstone collection are refused permanently', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.run(2_000);
@@ -298,7 +298,7 @@ test('RP-7 a restored store is quarantined until it reaches the team', () => {
   assert.equal(put(), 'written');
 });
 
-test('RP-7 a wholly restored team agrees on its latest store', () => {
+test('RP-7 a team restored entirely from backups converges on the newest store', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);
@@ -316,7 +316,7 @@ test('RP-7 a wholly restored team agrees on its latest store', () => {
   for (const name of ALL) assert.ok(lab.core(name).fencing.epoch.isSure, name);
 });
 
-test('RP-7 a later joiner takes part in collections', () => {
+test('RP-7 a member that joins later takes part in tombstone collection', () => {
   const lab = new ReapingLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -330,7 +330,7 @@ test('RP-7 a later joiner takes part in collections', () => {
   assert.deepEqual(lab.on('other'), everywhere('nothing', [...ALL, 'dan']));
 });
 
-test('RP-3 no agreement outlives a change of the team', () => {
+test('RP-3 a membership change invalidates earlier votes', () => {
   for (const isJoined of [false, true]) {
     const lab = new ReapingLab();
     lab.put('notes', 'k', 'milk');

@@ -63,7 +63,7 @@ test('TR-2 a joining member that misses a write gets a hint', () => {
   lab.until('ada keeps a hint for dan', () => lab.member('ada').disk.hints.get('dan')?.has(second.id) === true, 10_000);
 });
 
-test('TR-3 a leaver goes only when its successors have everything', () => {
+test('TR-3 a member leaves only when its successors have all its data', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   lab.fill(NOTES, KEYS);
   lab.leave('eve');
@@ -166,7 +166,7 @@ test('TR-5 an incomplete store refuses reads and takes writes', () => {
   assert.ok(again?.kind === 'read' && again.siblings.length === 1);
 });
 
-test('TR-5 a stale store learns its state from others', () => {
+test('TR-5 a member learns from its peers that its store is stale', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   for (let boot = 0; boot < 3; boot += 1) {
     lab.member('ben').stop();
@@ -207,7 +207,7 @@ test('TR-6 a source that is gone does not block the fetch', () => {
   settled(lab);
 });
 
-test('TR-6 emptied stores do not trust each other', () => {
+test('TR-6 wiped stores do not count as complete sources for each other', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], buckets: { notes: 5 } });
   lab.fill(NOTES, 10);
   lab.until('all have all', () => lab.difference() === undefined);
@@ -273,7 +273,7 @@ test('TR-8 nothing is dropped while an owner is away', () => {
   settled(lab);
 });
 
-test('TR-8 a copy that its owners could not store stays', () => {
+test('TR-8 a fallback keeps a copy that the owners could not store', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   const ref = keyRef(NOTES, 'only here', PARTITIONS);
   const outside = [...lab.members.keys()].find((name) => !lab.primaries(ref).includes(name)) ?? '';

@@ -43,7 +43,7 @@ const CONVERGED_WITHIN_MS = 120_000;
 /** Members scan for missed conflicts every ten minutes. */
 const MERGED_WITHIN_MS = 11 * 60_000;
 const LOOK_EVERY_MS = 500;
-/** Time for the requests in flight at healing to finish, since they may still write. */
+/** Time for requests that are in flight when the faults end to finish, since they may still write. */
 const ENDING_MS = 8_000;
 const READING_MS = 6_000;
 
@@ -55,7 +55,7 @@ export interface RunResult {
   readonly writes: number;
   /** How many of the writes were auto-merges. */
   readonly merges: number;
-  /** The number of keys with a reaped deletion. */
+  /** The number of keys whose tombstone was collected. */
   readonly reaped: number;
   /** Virtual ms from healing to convergence. */
   readonly convergedMs: number;
@@ -160,7 +160,8 @@ export class Run {
       checkDeletions(history, shown);
       checkSiblings(history, shown, (bucket) => sim.running()[0]?.node?.core.team.isLatestOnly(bucket) === true);
     }
-    // Read repair after the last read causes more writes, and may restore a deletion that was being reaped.
+    // Wait for convergence again: the reads trigger read repair, which may restore a tombstone that was being
+    // collected.
     this.#agree(sim.queue.nowMs, 'reads made a difference: ');
     checkAtRest(sim);
   }

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { Lab } from './lab.ts';
 
 const NOTES = 'notes';
-/** The intervals of a simulated run. */
+/** The scrub intervals that simulator runs use. */
 const OFTEN = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
 
 function filled(config = OFTEN): { readonly lab: Lab; readonly ids: readonly string[] } {
@@ -18,7 +18,7 @@ function counts(lab: Lab, name: string) {
   return lab.member(name).node?.corruptionRepair.counts;
 }
 
-test('AE-9 an unread damaged record is found and replaced', () => {
+test('AE-9 a damaged record is found and repaired without being read', () => {
   const { lab, ids } = filled();
   const { disk } = lab.member('ben');
   for (const id of [ids[2], ids[7]]) disk.flip(id ?? '');
@@ -35,7 +35,7 @@ test('AE-9 an unread damaged record is found and replaced', () => {
   assert.ok(!isDeep, 'its part of the tree is right');
 });
 
-test('AE-9 a damaged unique record stays refused and counts once', () => {
+test('AE-9 a record damaged on every disk stays unreadable and is counted once', () => {
   const { lab, ids } = filled();
   const id = ids[4] ?? '';
   for (const name of ['ada', 'ben', 'cleo']) lab.member(name).disk.flip(id);

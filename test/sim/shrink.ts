@@ -83,7 +83,7 @@ function calm(current: () => Plan, attempt: (candidate: Plan) => boolean): void 
   if (buckets.length < options.buckets.length) change({ buckets });
   while (current().options.members > 1) {
     const { members, released } = current().options;
-    // A team of only first-release members merges nothing, which would be a different failure.
+    // Keep at least one current member: first-release members never auto-merge, which would be a different failure.
     if (NAMES.slice(0, members - 1).every((name) => released.includes(name))) return;
     change({ members: members - 1 });
     if (current().options.members === members) return;

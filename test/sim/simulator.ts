@@ -53,7 +53,7 @@ export interface Watch {
   readonly object: (process: string, ref: KeyRef, bytes: Uint8Array, isHint: boolean) => void;
   /** Called when a disk loses a record, or everything. */
   readonly loss: (process: string, keyId: string | undefined) => void;
-  /** Called when a disk drops a key that it handed off, or a reaped deletion. */
+  /** Called when a disk drops a key, after a handoff or during tombstone collection. */
   readonly drop: (process: string, keyId: string, object: KeyObject) => void;
   /** Called for each key of a folder that is retired. Writes that exist nowhere else are lost with the folder. */
   readonly takenAway: (keyId: string, known: CausalContext, isElsewhere: (dot: Dot) => boolean) => void;
@@ -88,7 +88,7 @@ export class Simulator {
   /** Cloned data folders that run alongside their originals. */
   readonly clones = new Map<string, SimMember>();
   readonly machines = new Map<string, string>();
-  /** The context and time of each reaped deletion, by key. */
+  /** The context and collection time of each collected tombstone, by key. */
   readonly forgotten = new Map<string, { readonly atMs: number; readonly context: CausalContext }[]>();
   /** Earlier versions that were lost with a device, by key and dot. */
   readonly lostVersions = new Set<string>();
@@ -205,9 +205,9 @@ export class Simulator {
   }
 
   /**
-   * Retires one of the two folders. The original survives, unless the team has moved on with the clone and would
-   * archive the original; losing both could destroy the last copy of their data. Writes that only the retired folder
-   * has are lost.
+   * Ends a cloning by discarding one of the two data folders, and any writes that only that folder has. Keeps the
+   * original unless it has missed a tombstone collection and the clone has not: the original would then be archived,
+   * and losing both folders could destroy the last copy of their data.
    */
   endClone(name: string): void {
     const process = cloneOf(name);
@@ -226,7 +226,7 @@ export class Simulator {
     member.start();
   }
 
-  /** Reports the writes that only this disk has. Reaped writes need no other copy. */
+  /** Reports the writes that are lost with this disk. Writes removed by tombstone collection do not count. */
   #takeAway(taken: Disk, inItsPlace: readonly Disk[]): void {
     const others = [
       ...inItsPlace,
@@ -246,7 +246,10 @@ export class Simulator {
     return horizonOf(disk).raised < Math.max(...fences);
   }
 
-  /** True if other members have raised their horizon for a collection that, once sealed, this disk would predate. */
+  /**
+   * True if another member has entered a tombstone collection epoch that this disk has not. The disk will be archived
+   * if that epoch is sealed.
+   */
   mayFallBehind({ disk }: SimMember): boolean {
     const raised = [...this.members.values()].map((member) => horizonOf(member.disk).raised);
     return horizonOf(disk).raised < Math.max(...raised);
@@ -257,7 +260,7 @@ export class Simulator {
     return member !== undefined && this.isBehind(member);
   }
 
-  /** True if, by `byMs`, a deletion that had this dot or had seen it was reaped. */
+  /** True if, by `byMs`, a tombstone that has this dot or replaced it was collected. */
   isForgotten(keyId: string, dot: Dot, byMs = Infinity): boolean {
     return this.forgotten.get(keyId)?.some(({ atMs, context }) => atMs <= byMs && covers(context, dot)) === true;
   }
@@ -337,7 +340,8 @@ export class Simulator {
       broadcast: (frame) => this.network.broadcast(process, frame),
       drop: (peer) => this.network.drop(process, peer),
       stopped: () => this.network.stopped(process),
-      // A clone may have consented to a collection for both folders, so an archived folder's writes are not restored.
+      // After a cloning, archived writes are not restored, because the clone may have voted for tombstone collection on
+      // behalf of both data folders.
       settingAside: (writes) => {
         if (this.hadClones) this.#takeAway(disk, []);
         else this.#watch.aside(process, offeredOf(this.team, disk, writes));
@@ -401,7 +405,7 @@ function horizonOf(disk: Disk): { readonly raised: number; readonly minEpoch: nu
   return { raised: reader.varint(), minEpoch: reader.varint() };
 }
 
-/** With short days, members check for reapable deletions more often. */
+/** With shortened days, members check for collectable tombstones more often. */
 function reapingOf({ reapDayMs, reapQuietMs }: SimOptions): Partial<NodeConfig> {
   const isShort = reapDayMs < DEFAULT_CONFIG.dayMs;
   return { dayMs: reapDayMs, reapQuietMs, reapIntervalMs: isShort ? REAP_EVERY_MS : DEFAULT_CONFIG.reapIntervalMs };

@@ -179,7 +179,7 @@ function teamText(options: SimOptions): string {
   );
 }
 
-/** `ada:2,ben:0` */
+/** Parses a list such as `ada:2,ben:0`. */
 function pairsOf(text: string | undefined): readonly (readonly [string, string])[] {
   return (
     text?.split(',').map((pair) => [pair.slice(0, pair.indexOf(':')), pair.slice(pair.indexOf(':') + 1)] as const) ?? []

@@ -9,7 +9,7 @@ export interface FaultStep {
   readonly kind: FaultKind;
   /** Members, with `/` between groups. */
   readonly who: readonly string[];
-  /** Duration; `undefined` lasts until the final healing. */
+  /** The fault's duration; `undefined` means until the end of the fault phase. */
   readonly forMs: number | undefined;
   /** A rate, factor, period, age or clock jump, depending on the kind. */
   readonly amount: number | undefined;

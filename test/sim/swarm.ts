@@ -44,7 +44,7 @@ export interface DrawMore {
   readonly without?: readonly FaultKind[];
   readonly settings?: boolean;
   readonly joins?: boolean;
-  /** Controls history requests too. */
+  /** Enables exports and history requests. */
   readonly exports?: boolean;
   /** Joiners crash within a second of their join. */
   readonly joinerCrashes?: boolean;
@@ -52,13 +52,13 @@ export interface DrawMore {
    * All clients write one key, mostly blindly. `true` enables this in all runs, `false` in none; by default, in a few.
    */
   readonly crowds?: boolean;
-  /** Auto-merged texts. Values as for `crowds`. */
+  /** Adds texts for members to auto-merge. `true`: all runs; `false`: none; default: a few. */
   readonly papers?: boolean;
-  /** Deletions are reaped within seconds. */
+  /** Tombstones are collected within seconds. */
   readonly reaping?: boolean;
-  /** Weights, zones and departures. Values as for `crowds`. */
+  /** Adds weights, zones and departures. `true`: all runs; `false`: none; default: some. */
   readonly devices?: boolean;
-  /** A folder with the window's settings. Values as for `crowds`. */
+  /** Adds a bucket with the settings of the window's folders. `true`: all runs; `false`: none; default: some. */
   readonly folders?: boolean;
 }
 
@@ -134,7 +134,7 @@ function drawRates(seed: number, without: readonly FaultKind[] = []): Swarm['fau
   return rates;
 }
 
-/** Runs with reaping delete more often, so that some deletions are never overwritten. */
+/** Runs with tombstone collection delete more often, so that some tombstones are never overwritten. */
 function drawMix(random: SeededRandom, hasSettings: boolean, isReaping: boolean): Mix {
   return {
     get: random.pick([1, 3, 5]),
@@ -158,8 +158,8 @@ function drawHistories(random: SeededRandom): number {
 }
 
 /**
- * All clients write one key, creating far more siblings than the replaced write ids that a merge remembers
- * (`REPLACED_MAX`). If few writes have ids, the merge must remember them all; if all have ids, it must keep the latest.
+ * Makes all clients write one key, creating far more siblings than the `REPLACED_MAX` write ids that a merge remembers.
+ * If few writes have ids, the merge must remember them all; if all have ids, it must keep the latest.
  */
 function drawCrowd(random: SeededRandom, isOn: boolean | undefined): Partial<Swarm> {
   const isDrawn = random.chance(0.06);
@@ -180,7 +180,10 @@ function drawJoiners(random: SeededRandom, members: number, isOn: boolean): numb
   return isOn && random.chance(0.2) ? Math.min(random.between(1, 2), NAMES.length - members) : 0;
 }
 
-/** The quiet period outlasts any request in a healthy team, so it causes no refusals. */
+/**
+ * The quiet period of tombstone collection outlasts any request in a healthy team, so no request is refused because of
+ * it.
+ */
 function drawReaping(random: SeededRandom, isOn: boolean): Pick<Swarm, 'reapDayMs' | 'reapQuietMs'> {
   const [reapDayMs, reapQuietMs] = [random.pick([1, 10, 50]), random.pick([2_000, 2_000, 4_000])];
   return random.chance(0.4) || isOn ? { reapDayMs, reapQuietMs } : { reapDayMs: QUIET.reapDayMs, reapQuietMs };
@@ -194,8 +197,8 @@ function drawCut(random: SeededRandom, members: number): string | undefined {
 }
 
 /**
- * The hint limit: no hints, one or two, a handful, or effectively unlimited. Under a lasting cut, progress depends on
- * fallbacks accepting hints.
+ * Draws the hint size limit: room for none, one or two, a handful, or any number. Under a lasting cut, progress depends
+ * on fallbacks accepting hints.
  */
 function drawHintRoom(random: SeededRandom): number {
   return random.chance(0.2) ? random.pick([0, 300, 1_000]) : QUIET.hintBytesMax;

@@ -1,12 +1,12 @@
 /**
- * CV-3: a write's reply context claims nothing on behalf of a sibling that the writer has not seen, since that sibling
- * may be lost.
+ * CV-3: the context returned for a write does not cover what an unseen sibling replaced, because that sibling may be
+ * lost.
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';
 
-test('CV-3 an unseen sibling’s replacements are not inherited', () => {
+test('CV-3 a write’s context omits what an unseen sibling replaced', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const put = (by: string, value: string, context = ''): string => {
     const outcome = lab.put('notes', 'cart', value, by, { w: by === 'ada' ? 'one' : 'all', context });

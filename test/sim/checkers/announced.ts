@@ -1,6 +1,6 @@
 /**
- * TR-110: if peers consider a member fully joined, the member must remember that after a restart. Otherwise it would
- * refuse requests for as long as the peers it fetched its data from are offline.
+ * TR-110: if peers consider a member fully joined, the member must remember that after a restart. A member that forgot
+ * would refuse requests for as long as the peers it fetched its data from are offline.
  */
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import { decodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';

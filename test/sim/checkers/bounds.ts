@@ -23,11 +23,12 @@ export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', nu
 type Bound = keyof typeof BOUNDS;
 
 const LOOK_EVERY_MS = 250;
-/**
- * Enough samples to outlast consecutive requests to a silent device; first-release members are queried periodically.
- */
+/** Enough samples to outlast a series of requests to an unresponsive device, such as one running the first release. */
 const LOOKS_AT_REST = 400;
-/** Timers are excluded, because the next heartbeat and the next exchange are always scheduled. */
+/**
+ * Queues that must drain in an idle team. Timers are excluded, because a heartbeat and an exchange are always
+ * scheduled.
+ */
 const AT_REST: readonly (keyof NodeLoad)[] = [
   'requests',
   'peerRequests',

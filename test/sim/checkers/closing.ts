@@ -1,7 +1,7 @@
 /**
- * I5 for "safe to close?": while a member reports no pending writes, every write on its disk that it made since startup
- * has reached another machine. Only one other copy is required, because a disk that rejected writes for a while does
- * not show how many were needed.
+ * I5 for "safe to close?": when a member reports no pending writes, each write that it has stored since startup must
+ * also be on another machine. The check requires only one other copy, because the number needed is unknown if a disk
+ * was rejecting writes.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
@@ -16,7 +16,10 @@ const LOOK_EVERY_MS = 1_000;
 export class Closing {
   readonly #sim: Simulator;
   readonly #history: History;
-  /** The process and key of each record that a disk has lost. Closing cannot lose these records again. */
+  /**
+   * Records that a disk has already lost, by process and key. The check skips them, because closing cannot lose them
+   * again.
+   */
   readonly #lost = new Set<string>();
 
   constructor(sim: Simulator, history: History) {
@@ -26,7 +29,7 @@ export class Closing {
 
   start(): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
-      // The required number of copies changes with the owners and the settings.
+      // Skip the check while owners or settings change, because the required number of copies changes with them.
       if (!this.#sim.hadClones && !isRingMoving(this.#sim))
         for (const member of this.#sim.running()) this.#look(member);
       this.start();

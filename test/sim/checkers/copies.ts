@@ -11,7 +11,7 @@ import { cloneOf } from '../network.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
-/** The requested quorum, and whether the ring was changing. Roles refer to the ring at the start of the write. */
+/** The requested write quorum, and whether the ring was changing when the write started. */
 export interface Asked {
   readonly w: WriteQuorumSpec | undefined;
   readonly wasMoving: boolean;
@@ -45,12 +45,12 @@ export function checkCopies(
   }
 }
 
-/** The token's content is checked, not its seal. */
+/** A dummy seal function: this checker reads the token's content and does not verify its seal. */
 const NO_SEAL = (): Uint8Array => new Uint8Array();
 
 /**
- * Checks a later `copies` notice: each listed member must have the write or its replacement, unless the write is a
- * deletion that has since been reaped. A member may lack other writes that the writer had seen.
+ * Checks a `copies` notice sent after the reply. Each listed member must have the write or its replacement, unless the
+ * write is a tombstone that has been collected. A member may lack other writes that the writer had seen.
  */
 export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notice, { readonly kind: 'copies' }>): void {
   const reading = readToken(ref, notice.context(), NO_SEAL);
@@ -86,9 +86,7 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
   }
 }
 
-/**
- * True if the member's disk has or once had the write or its replacement, or if a reaped deletion replaced the write.
- */
+/** True if the member's disk ever had the write or its replacement, or if a collected tombstone replaced the write. */
 function hasHeld(history: History, { ref, dots }: WriteRecord, member: string): boolean {
   const seen = seenBy(history, member, ref);
   return [...dots.values()].some(({ dot }) => covers(seen, dot) || history.isReplacedByReaped(ref, dot));
@@ -114,7 +112,10 @@ function checkRoles(sim: Simulator, history: History, ref: KeyRef, { copies }: W
   }
 }
 
-/** The valid quorum sizes. There are several only while the ring or the settings change. */
+/**
+ * Returns the quorum sizes that a reply may report: several while the ring or the settings change, and one at other
+ * times.
+ */
 function wantedCopies(
   sim: Simulator,
   history: History,

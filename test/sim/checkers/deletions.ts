@@ -1,7 +1,7 @@
 /**
- * I3: deleted data never reappears. At every commit on every disk: an object never regains a sibling that it has seen
- * and dropped. At the end of the run: no write that a deletion had seen is visible, whether or not the deletion was
- * reaped.
+ * I3: deleted data never reappears. Checked at every commit: an object never regains a sibling that it has seen and
+ * dropped. Checked at the end of the run: no write that a deletion had seen is visible, even if the tombstone was
+ * collected.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { dotName } from '../../../p2p/causality/dot.ts';
@@ -34,7 +34,7 @@ export class Deletions {
     }
   }
 
-  /** Members forget a reaped deletion, so this check relies on the simulator's history. */
+  /** Members keep no trace of a collected tombstone, so this check uses the simulator's history. */
   #checkForgotten(process: string, ref: KeyRef, { siblings }: KeyObject): void {
     for (const { dot, value, writeId } of siblings) {
       const write = this.#history.writes.get(nameOf(writeId));

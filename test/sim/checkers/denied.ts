@@ -24,7 +24,8 @@ export function watchDenied(
   r?: QuorumSpec,
 ): (ref: KeyRef, shown: ReadonlySet<string>) => void {
   const { boots } = member;
-  // A disk that lost a block meanwhile may have had the write before and after the request, but not during it.
+  // Skip keys whose block a disk loses during the request: the write may be present before and after, but not in
+  // between.
   const losses = new Map(refs.map((ref) => [ref.id, lossesOf(sim, ref)]));
   const before = new Map(refs.map((ref) => [ref.id, lastingWrites(sim, history, member, ref)]));
   return (ref, shown) => {
@@ -50,14 +51,17 @@ function lossesOf({ members }: Simulator, { id }: KeyRef): number {
   return [...members.values()].reduce((sum, { disk }) => sum + disk.lossesOf(id), 0);
 }
 
-/** Writes acknowledged by enough owners, at least one of which remains. Copies were lost only by removing devices. */
+/**
+ * Returns the writes that a quorum of owners acknowledged and at least one owner still holds. Assumes that copies are
+ * lost only when devices are removed.
+ */
 function lastingWrites(sim: Simulator, history: History, member: SimMember, ref: KeyRef): readonly WriteRecord[] {
   const team = member.node?.core.team;
   const isJudged = history.knowsAll && !sim.hadClones && history.settings.get(ref.bucket)?.length === 1;
   if (!isJudged || team === undefined || team.departed !== undefined) return [];
   const { n, w } = team.buckets.settings(ref.bucket);
   const { primaries } = team.preferenceList(ref);
-  // If every member keeps each key, owners removed since the write also counted towards its quorum size.
+  // With n = all, the quorum at the time of the write also included owners that have since been removed.
   const copiesThen = (owners: readonly string[]): number =>
     n === 'all' ? new Set([...primaries, ...owners]).size : Math.max(primaries.length, owners.length);
   return history.writesOf(ref).filter(({ value, owners, dots }) => {

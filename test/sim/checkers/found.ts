@@ -60,7 +60,7 @@ function heldNow(sim: Simulator, member: SimMember, ref: KeyRef): readonly Held[
   });
 }
 
-/** True if `holder` can receive the request, read the record in time and is allowed to reply. */
+/** True if `holder` can receive the request, can read the record in time and is allowed to reply. */
 function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyRef): boolean {
   const { disk, node } = holder;
   const isWell =
@@ -78,7 +78,7 @@ function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyR
   );
 }
 
-/** Finds a value that no finished or unfinished write has seen, and that the disk has not lost since. */
+/** Returns the id of a write that must survive: still on disk, and not replaceable by any write, even a pending one. */
 function firstStanding(history: History, ref: KeyRef, { siblings }: KeyObject, now: KeyObject): string | undefined {
   const seen = history.seenByWrites(ref);
   return siblings

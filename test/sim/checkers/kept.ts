@@ -22,7 +22,7 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
       ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),
     );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
-    // Versions expire after some days, and a clock jump can skip that many.
+    // Skip the key if a clock jumped far enough for its versions to expire.
     if (
       settings !== undefined &&
       [...sim.members.values()].some(({ strayedMs }) => strayedMs >= (settings.historyDays * DAY_MS) / 2)
@@ -49,7 +49,7 @@ function earlierOf(history: History, shown: Shown, ref: KeyRef): readonly WriteR
   return history.effective(ref).filter((write) => {
     if (write.value === undefined || !write.isAcknowledged || isRepeated(write) || showsWrite(shown, write))
       return false;
-    // Reaping a deletion also removes the versions before it.
+    // Collecting a tombstone also removes the key's earlier versions.
     return !lastingDots(write.dots).some(({ dot }) => history.isReplacedByReaped(ref, dot));
   });
 }

@@ -13,7 +13,7 @@ import { demand } from '../violation.ts';
 import type { Shown } from './shown.ts';
 
 const ENOUGH = 200;
-/** Allows for fetching the pages sequentially. */
+/** Long enough to fetch all pages one after another. */
 const ANSWERING_MS = 60_000;
 const LOOK_EVERY_MS = 250;
 
@@ -78,8 +78,8 @@ export function checkLooks(sim: Simulator, history: History, shown: Shown): void
 }
 
 /**
- * The index row of a key with a late retry reflects the bucket's resolution when the row was written: the retry is
- * visible under last-writer-wins only.
+ * True if the key's index row may disagree with a read. A late retry is visible only under last-writer-wins, and the
+ * row reflects the bucket's resolution at the time the row was written.
  */
 function isDoubled(history: History, { bucket, key }: { readonly bucket: string; readonly key: string }): boolean {
   return history.hasChanged(bucket) && history.writesOf({ id: `${bucket}\0${key}` }).some(isRepeated);

@@ -27,7 +27,7 @@ export function findUnmerged(sim: Simulator, history: History): string | undefin
 export function checkMerged(history: History, shown: Shown): void {
   for (const ref of papersIn(history)) {
     const writes = history.effective(ref);
-    // Not even the initial text reached a disk.
+    // Skip a text if none of its writes, including the first, reached a disk.
     if (writes.length === 0) continue;
     const edits = writes.map(({ id }) => id).filter((id) => !id.startsWith(MERGED) && editOf(id) > 0);
     const texts = (shown.get(ref.id) ?? []).map(({ value }) => value);
@@ -40,8 +40,8 @@ export function checkMerged(history: History, shown: Shown): void {
 }
 
 /**
- * The texts whose edits can always be merged. Texts with a duplicated write are excluded: a later edit may have seen
- * only one of the attempts, which needs a manual merge.
+ * Returns the texts that must merge automatically. Excludes texts with a write that was stored twice: a later edit may
+ * have seen only one of the two attempts, which requires a manual merge.
  */
 function papersIn(history: History): readonly KeyRef[] {
   const isKept = ({ bucket }: KeyRef): boolean =>
@@ -68,7 +68,10 @@ export function checkBase(history: History, siblings: readonly ReadonlySet<strin
   }
 }
 
-/** Two writers may each have seen a different attempt of a duplicated write, so it is not a common ancestor. */
+/**
+ * True if the write was stored twice. It is then not a common ancestor, because two writers may each have seen a
+ * different attempt.
+ */
 function isMadeTwice(history: History, id: string): boolean {
   const write = history.writes.get(id);
   return write !== undefined && isRepeated(write);

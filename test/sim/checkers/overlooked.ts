@@ -95,7 +95,7 @@ interface Kept {
   readonly needed: number;
 }
 
-/** The writes that enough of the same owners held both before and after. */
+/** Returns the writes that at least `needed` owners held both before and after the request. */
 function keptThroughout(before: Kept, after: Kept): readonly WriteRecord[] {
   return [...before.owners]
     .filter(
@@ -117,7 +117,8 @@ function keptWrites(sim: Simulator, history: History, member: SimMember, ref: Ke
   const contexts = primaries.flatMap((owner) => {
     const { disk } = sim.member(owner);
     const bytes = disk.damaged.has(ref.id) ? undefined : disk.objects.get(ref.id)?.bytes;
-    // A disk that lost a block may have lost writes and regained them since, so it counts as a different owner.
+    // Name each owner with its loss count, so that a disk that lost a write and regained it counts as a different
+    // owner.
     return bytes === undefined ? [] : [{ owner: `${owner} ${disk.lossesOf(ref.id)}`, context: decoded(bytes).context }];
   });
   const writes = contexts.length < needed ? [] : history.writesOf(ref).filter(({ value }) => value !== undefined);

@@ -47,8 +47,8 @@ interface State {
 }
 
 /**
- * Returns `undefined` for queries over all buckets, whose owners differ, and while a clone runs, because the clone
- * replies in the name of a member that may be down.
+ * Captures the state that the check needs. Returns `undefined` to skip the check: for queries over all buckets, whose
+ * owners differ, and while a clone runs, because it may reply for a member that is down.
  */
 function stateOf(sim: Simulator, { node }: SimMember, bucket: BucketName | undefined): State | undefined {
   if (node === undefined || bucket === undefined || node.core.team.departed !== undefined || sim.clones.size > 0)

@@ -58,7 +58,7 @@ export class Progress {
       return false;
     // The recipient of a late frame may still suspect its sender.
     if (queue.nowMs - network.lastLateMs < CALM_AFTER_MS) return false;
-    // Each write reads the key, may wait for a new lease of dots to be synced, and then waits for its own commit.
+    // Worst-case time per write: read the key, sync a new range of dot counters, then sync the commit.
     const writeMs = options.readMs + 2 * options.syncMs;
     if (
       [...members.values()].some(
@@ -90,7 +90,7 @@ export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: s
   const isCalm = (): boolean =>
     sim.network.isWhole &&
     sim.running().every(({ disk, node }) => disk.isIdle && node?.core.fencing.isQuarantined === false);
-  // A member may learn of its clone only after the clone has stopped.
+  // Require two calm samples in a row, because a member may detect its clone only after the clone has stopped.
   for (let [waits, wasCalm] = [0, false]; !(wasCalm && isCalm()) && waits < WAITS_MAX; waits += 1) {
     wasCalm = isCalm();
     sim.run(USED_TO_IT_MS);
@@ -143,7 +143,8 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
   const { n, w } = core.team.buckets.settings(bucket);
   const { primaries, fallbacks } = core.team.placement.preferenceList(partition, n);
   const majority = Math.floor(primaries.length / 2) + 1;
-  // After a store is lost, any other owner may hold the only copy of a write that the lost store acknowledged.
+  // After a store is lost, a read needs all owners, because any of them may hold the last copy of an acknowledged
+  // write.
   const toHear = countsLostStores(core.team, { n }) ? primaries.length : overlapSize(w, primaries.length);
   const needed = verb === 'get' && !isOneEnough(w) ? Math.max(majority, toHear) : majority;
   const coordinators = verb === 'get' || primaries.includes(member) ? [member] : primaries;
@@ -152,7 +153,8 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
     const asked = verb === 'get' ? primaries : [...primaries, ...fallbacks];
     const reached = asked.filter((other) => {
       const isHeard = !(cut.includes(coordinator) && cut.includes(other)) || other === coordinator;
-      // A member restored from a backup may be unable to reach enough of the peers it must fetch from.
+      // Exclude members that are still fetching: after a restore from backup, they may not reach enough peers to
+      // finish.
       return isHeard && (verb === 'put' || sim.member(other).node?.partitionFetcher.isSettled === true);
     });
     return new Set(reached.map((other) => sim.machines.get(other))).size >= needed;

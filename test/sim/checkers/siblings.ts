@@ -45,8 +45,8 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
 }
 
 /**
- * A write that was retried through another coordinator exists twice, and its replacement may have seen only one
- * attempt. The replacement still recognizes the other attempt, unless it replaced too many writes with ids (CV-11).
+ * True if the replacing write can recognize a retry of `write` on another coordinator. It can do so by write id, unless
+ * it replaced more writes with ids than it remembers (CV-11).
  */
 function remembers(history: History, { seen }: WriteRecord, write: WriteRecord): boolean {
   if (!write.hasId || !seen.has(write.id) || history.wasLatestOnly(write.ref.bucket)) return false;

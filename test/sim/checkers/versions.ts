@@ -1,6 +1,6 @@
 /**
- * I5 for history requests: a reply that reports no silent member includes every earlier version that an owner held, and
- * could serve, throughout the request.
+ * I5 for history requests: unless the reply lists an unresponsive member, it includes every earlier version that an
+ * owner held and could serve throughout the request.
  */
 import { covers, EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
 import { readToken } from '../../../p2p/causality/context-token.ts';
@@ -52,8 +52,9 @@ export function watchVersions(
 }
 
 /**
- * Returns a test for whether a write was current in the read behind the reply: the read saw the write and nothing that
- * replaces it. Disks cannot show this, because a write may arrive and be replaced everywhere during the request.
+ * Returns a predicate for whether a write was current when the reply was made: the reply's context covers the write but
+ * nothing that replaces it. The disks cannot show this, because a write may arrive and be replaced everywhere during
+ * the request.
  */
 function currentIn(history: History, ref: KeyRef, token: string): (write: WriteRecord) => boolean {
   const reading = readToken(ref, token, () => new Uint8Array());
@@ -77,7 +78,10 @@ interface KeptVersion {
 
 const nameOf = ({ id, holder, since }: KeptVersion): string => `${holder} ${since} ${id}`;
 
-/** Versions are tracked per owner: one may drop a version while another receives it, so neither holds it throughout. */
+/**
+ * Lists versions per owner, because one owner may drop a version while another receives it, and then neither holds it
+ * throughout.
+ */
 function keptVersions(sim: Simulator, history: History, { node }: SimMember, ref: KeyRef): readonly KeptVersion[] {
   const owners = node?.core.team.preferenceList(ref).primaries ?? [];
   return owners.flatMap((name) => {

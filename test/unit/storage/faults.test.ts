@@ -176,7 +176,7 @@ describe('damage', () => {
     );
   });
 
-  it('ST-3 a store without its tables is set aside and reported', async () => {
+  it('ST-3 a store without its tables is archived and reported', async () => {
     const dir = await freshDir();
     await fill(dir);
     const before = await openStore({ dir });

@@ -218,7 +218,7 @@ test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
   assert.equal(team.partsAt('a').length, 4);
 });
 
-test('FI-10 a note dated years ahead does not delay collection', async () => {
+test('FI-10 a note dated years ahead does not delay freeing file parts', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'ab'));
@@ -319,7 +319,7 @@ async function keptWhileFreed(
   return { isThere: (await keeping) ?? assert.fail('nothing was freed'), parts: team.partsAt('a').length };
 }
 
-test('FI-10 a file copied during its collection stays complete', async () => {
+test('FI-10 a file copied while its parts are being freed stays complete', async () => {
   assert.deepEqual(await keptWhileFreed(() => true), { isThere: true, parts: 3 });
   assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), {
     isThere: false,
@@ -390,7 +390,7 @@ test('FI-10 a deletion interrupted at its end leaves no note behind', async () =
   assert.deepEqual(await notesLeft(Infinity), []);
 });
 
-test('FI-10 collection does not need all devices online at once', async () => {
+test('FI-10 freeing file parts does not need all devices online at once', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   await files.parts.claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
@@ -407,7 +407,7 @@ test('FI-10 collection does not need all devices online at once', async () => {
   assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
 });
 
-test('FI-10 an offline leaving device still blocks collection', async () => {
+test('FI-10 an offline leaving device still blocks freeing file parts', async () => {
   for (const [status, parts] of [
     ['leaving', 2],
     ['left', 0],
@@ -455,7 +455,7 @@ test('FI-4 an upload of unknown size stops when the disk is full', async () => {
   assert.ok(team.partsAt('a').length < 128);
 });
 
-test('FI-10 a file imported offline survives its collection elsewhere', async () => {
+test('FI-10 a file imported offline survives when other devices free its parts', async () => {
   const team = new SmallTeam('a', 'b', 'c', 'd');
   team.copies = 3;
   const files = filesOf(team);

@@ -89,7 +89,7 @@ test('FI-22 a replaced version is read while others are away', async () => {
 
 test('FI-22 a version stored only on other devices is fetched', async () => {
   const links = new FileLinks();
-  // This device has a full disk, so it keeps an older version.
+  // Simulates a local replica with a full disk, which still has an older version.
   const older = { ...VERSION, dot: 'a:0' };
   const call = ((_call: string, { r }: { readonly r?: string }) =>
     Promise.resolve({ siblings: [r === 'one' ? older : VERSION], versions: [] })) as unknown as Dispatch['call'];

@@ -203,7 +203,7 @@ test('TS-121 chosen keys go back, and one undo restores them all', async () => {
   assert.deepEqual(written, { changed: 'now', deleted: null, created: 'new' });
 });
 
-test('TS-121 an undo leaves what somebody has changed since', async () => {
+test('TS-121 an undo skips records that were changed since', async () => {
   const { engine, written } = engineWith({
     changed: [
       [1, 'then'],

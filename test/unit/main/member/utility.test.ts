@@ -1,4 +1,4 @@
-/** The member as the desktop's utility process, with a stand-in for Electron's parent port. */
+/** The member as the desktop's utility process, with a fake of Electron's parent port. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

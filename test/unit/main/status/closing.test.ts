@@ -29,7 +29,7 @@ test('TS-4 the worst applicable verdict wins', () => {
   assert.equal(verdictOf({ readOnly: 'The disk is full.', members: 1 }), 'read-only false');
 });
 
-test('TS-4 a device that was removed waits for nobody', () => {
+test('TS-4 a removed device is safe to close at once', () => {
   const removed = about({ isMember: false, hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.deepEqual(
     [removed.verdict, removed.isSafe, removed.detail],

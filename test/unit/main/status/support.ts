@@ -64,7 +64,7 @@ export function changed(over: Partial<DoctorFacts> = {}, network: Partial<Networ
 
 const GONE = { liveness: 'down', lastHeardMs: 300_000, roundTripMs: null } as const;
 
-/** The same team with some members offline and their dials ending in `outcome`. */
+/** Returns the facts of the healthy team, but with the `away` members offline and dials to them ending in `outcome`. */
 export function apart(
   away: readonly string[],
   outcome?: DialFact['outcome'],

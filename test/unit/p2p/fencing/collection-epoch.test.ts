@@ -100,7 +100,7 @@ test("SC-30 a peer's epoch archives a store only with its own signature", () => 
   );
 });
 
-test('RP-11 a member unknown at a collection keeps its store', () => {
+test('RP-11 a member that was unknown during a tombstone collection keeps its store', () => {
   const node = restored();
   const { epoch } = node.core.fencing;
   const told = { raised: 9, minEpoch: 9, isSure: true };

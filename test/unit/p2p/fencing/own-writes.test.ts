@@ -68,7 +68,7 @@ class Opening {
     this.#step({ kind: 'wake' });
   }
 
-  /** Simulates contact with a peer that completed a collection with this member. */
+  /** Simulates contact with a peer that completed a tombstone collection with this member. */
   revealedBy(member: string): readonly string[] {
     const { core } = this.#node;
     core.fencing.epoch.proofs.take([signEpoch(core.team, fakeSigner('ada'), AHEAD.minEpoch)]);

@@ -155,7 +155,7 @@ test('a broadcast reaches both others, and not its sender', TIMEOUT, async () =>
   await stopAll(...peers);
 });
 
-test('an address that nobody answers gives dial-failed, more than once', TIMEOUT, async () => {
+test('an unresponsive address reports dial-failed repeatedly', TIMEOUT, async () => {
   const members = new Set<string>();
   const a = await startPeer(members);
   const gone = await newIdentity();

@@ -88,7 +88,7 @@ test('wrong secret, team or id and expiry are refused alike', TIMEOUT, async () 
   await Promise.all([host.host.stop(), late.host.host.stop()]);
 });
 
-test('an impostor at the address, or nobody, is unreachable', TIMEOUT, async () => {
+test('an address with an impostor or no listener is unreachable', TIMEOUT, async () => {
   const { host, invite } = await inviterWith(60_000);
   const other = await startPeer(new Set());
   const address = other.host.addresses()[0]?.split('/p2p/')[0] ?? '';

@@ -132,7 +132,7 @@ test('TR-32 a failed commit of the leave is retried before announcing it', () =>
   assert.equal(node.members.status, 'left');
 });
 
-test('TR-33 a former member tells everybody who connects that it left', () => {
+test('TR-33 a former member announces its departure to every peer that connects', () => {
   const node = testNode({
     profile: { introduced: [recordOf('ben', 1, 'up')] },
     remembered: [{ name: `${MEMBER_ROW}ada`, bytes: encodeRecord(recordOf('ada', 7, 'left')) }],

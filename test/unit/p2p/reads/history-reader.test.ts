@@ -137,7 +137,7 @@ test('CV-15 a base that is missing locally is fetched from peers', () => {
   assert.ok(seen.some(({ kind }) => kind === 'history'));
 });
 
-test('CV-15 nobody is asked for a known or impossible base', () => {
+test('CV-15 no peer is queried for a merge base that is known or cannot exist', () => {
   const { sim, seen, ask, put } = team();
   put('ada', 'left');
   put('ben', 'right');

@@ -1,4 +1,4 @@
-/** What a bucket shows after concurrent writes and a change of its resolution, in virtual time. */
+/** Tests which siblings a bucket shows after concurrent writes and a change of its resolution, in virtual time. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { utf8Decode, utf8Encode } from '../../../../p2p/bytes/utf8.ts';

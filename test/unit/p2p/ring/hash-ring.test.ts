@@ -50,7 +50,7 @@ test('RG-5 distinct zones come first, in the order of the ring', () => {
   assert.deepEqual(names, ['A', 'B', 'C']);
 });
 
-test('RG-4 an empty ring has nobody; members without tokens are skipped', () => {
+test('RG-4 an empty ring has no owners; members without tokens are skipped', () => {
   assert.deepEqual(walk(createRing([]), 7n, seats, 3), []);
   const twoSeats = new Map([...seats].filter(([member]) => member !== 'A'));
   assert.deepEqual(

@@ -1,4 +1,4 @@
-/** The window with a key that nobody can be asked about. */
+/** Reading a key in the window when its replicas are unavailable. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../main/contract/index.ts';

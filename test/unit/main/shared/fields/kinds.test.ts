@@ -1,4 +1,4 @@
-/** Laws that every field kind must obey. A kind is tested as soon as it is listed. */
+/** Properties that every field kind must satisfy. Each registered kind is tested automatically. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';

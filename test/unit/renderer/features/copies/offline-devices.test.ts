@@ -42,7 +42,7 @@ test('WN-155 a device is named while it stays offline', async () => {
   assert.deepEqual(await look('', 11_000), []);
 });
 
-test('WN-155 nobody is named while others have all that was saved', async () => {
+test('WN-155 no offline device is named while others have all saved changes', async () => {
   const { away, look } = setUp();
   away.open('notes');
   await look('ann', 0);

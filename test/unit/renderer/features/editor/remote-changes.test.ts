@@ -57,7 +57,7 @@ test('LV-6 a stale copy with the saved text is not the next base', async (contex
 });
 
 for (const isHeardFirst of [false, true]) {
-  test(`TS-128 a save whose answer was lost does not undo a deletion${isHeardFirst ? ' that is heard of first' : ''}`, async (context) => {
+  test(`TS-128 a save whose reply was lost does not undo a deletion${isHeardFirst ? ' that arrives first' : ''}`, async (context) => {
     const { app, entry, api, after, moves, tell } = await open(context, { earlier: [] });
     api.lost = 1;
     entry.edit('A\n', 'source', true);

@@ -41,7 +41,7 @@ test('WN-130 siblings with different line endings merge automatically', () => {
   assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line are still a question');
 });
 
-test('LV-54 only passages that break the merge law need a decision', () => {
+test('LV-54 only passages that cannot be merged safely need a decision', () => {
   const base = '# Mon\na\nb\n# Wed\nc\nd\n';
   const { decisions } = mergeModel(
     textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]),

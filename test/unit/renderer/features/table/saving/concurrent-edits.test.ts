@@ -7,7 +7,7 @@ import { openTable } from './open-table.ts';
 
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
-test('TB-7 the next cell of a slow record overwrites nobody', async () => {
+test('TB-7 editing another cell of a slowly saving record overwrites no remote change', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });
   const slow = Promise.withResolvers<undefined>();
   const editing = new CellEditing(table, mark, {
