@@ -17,7 +17,7 @@ restoreLastRoute(window);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });
 const app = new App(connect());
 const features = new Features(app);
-// The timeout lets answers that have already arrived be handled first, so that the first paint shows them.
+// Mount after a timeout, so that responses that have already arrived are handled first and appear in the first paint.
 void language.ready.then(() =>
   setTimeout(() => {
     target.replaceChildren();

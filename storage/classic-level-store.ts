@@ -210,7 +210,8 @@ class ClassicLevelStore extends StoreReader implements Store {
     if (through <= this.#saved.leasedThrough) return;
     // Concurrent leases are written in sequence, and none may lower the bound.
     this.#leasing = Math.max(this.#leasing, through + this.#leaseBlock);
-    // The lease must include the marker. A store that was opened read-only writes it with its first commit.
+    // The marker must be on disk before the lease. A store that was opened read-only writes the marker with its first
+    // commit.
     if (!this.#isOpeningSaved) await this.#submitRows([NO_ROW]);
     const saved = { ...this.#saved, leasedThrough: this.#leasing };
     await this.#submitIdentity(saved);
@@ -360,7 +361,10 @@ class ClassicLevelStore extends StoreReader implements Store {
     }
   }
 
-  /** Removes fenced blocks between two groups, so that no write meets a closed database. Reads wait meanwhile. */
+  /**
+   * Removes blocks that were marked as damaged. Runs between two commit groups, so that no write finds the database
+   * closed. Reads wait meanwhile.
+   */
   async #removeFencedBlocks(): Promise<void> {
     try {
       await this.#database.reopen(() => this.#checks.hollowFenced());

@@ -1,6 +1,6 @@
 /**
- * Computes the keys and sealed values of a commit, which do not depend on the database. This work overlaps with the
- * sync of the previous group.
+ * Computes the keys and checksummed values of a commit, which do not depend on the database. This work overlaps with
+ * the sync of the previous group.
  */
 import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
@@ -57,7 +57,7 @@ export function prepare(batch: readonly Mutation[]): PreparedCommit {
   return { mutations, bytes, rank: rankOf(batch) };
 }
 
-/** A mutation that is not tied to a key may refer to all earlier writes, so its commit keeps its order. */
+/** A mutation that is not tied to a key may depend on any earlier write, so its commit must not be reordered. */
 function rankOf(batch: readonly Mutation[]): Commit['rank'] {
   let rank: Commit['rank'] = 'other';
   for (const mutation of batch) {

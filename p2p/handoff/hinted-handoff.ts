@@ -80,8 +80,8 @@ export class HintedHandoff {
   }
 
   /**
-   * @param isGathered Whether this page is still part of the backlog. Hints after a partial page are new; with a slow
-   * target they may never end, so nothing waits for them.
+   * @param isBacklog Whether this page is still part of the backlog. Hints that follow a partial page are new, and with
+   * a slow target they may never end, so nothing waits for them.
    */
   #page(target: MemberId, afterId: string | undefined, handle: Handle, isBacklog: boolean): void {
     const { readEpoch } = this.#fencing.epoch;

@@ -38,11 +38,11 @@ export const LANE_UNREAD_MAX_BYTES = 16 * 1024 * 1024;
 export const CONNECTIONS_MAX = 300;
 /** Simultaneous dials create two connections per pair, and a restarted peer may overlap with its old ones. */
 export const CONNECTIONS_PER_PEER_MAX = 4;
-/** A whole team starting on one machine dials at once: libp2p's default of 5 a second starves it. */
+/** Raised from libp2p's default of 5, which is too low when a whole team starts on one machine and dials at once. */
 export const INBOUND_CONNECTIONS_PER_SECOND_MAX = 100;
 /** Inbound connections that have not authenticated yet. A whole team may connect from one address. */
 export const INBOUND_PENDING_MAX = 64;
-/** The handshake normally takes milliseconds, and up to a second on a machine busy with many. */
+/** Handshake timeout. A handshake normally takes milliseconds, and up to a second when many run at once. */
 export const INBOUND_UPGRADE_TIMEOUT_MS = 2_000;
 export const STREAMS_PER_CONNECTION_MAX = 128;
 /** Streams per connection that may wait for its admission. */
@@ -74,7 +74,7 @@ export const RESOLVED_AFTER_MS = 45_000;
 export const BOOT_NONCES_KEPT = 8;
 
 export interface HostLimits {
-  /** A connection that is not admitted by then is closed. */
+  /** A connection that is not admitted within this time is closed. */
   readonly admissionTimeoutMs: number;
   /** Most concurrent connections from non-members. */
   readonly strangersMax: number;

@@ -168,7 +168,10 @@ export class Coverage {
     return this.#team.keepsAll(this.#team.buckets.settings(bucket).n);
   }
 
-  /** For a bucket that this device owns entirely, so that all partitions have the same owners. */
+  /**
+   * Returns the offline owners that may have writes the others lack. Only valid if this device owns the whole bucket,
+   * so that all partitions have the same owners.
+   */
   #absentOwners(bucket: BucketName): readonly MemberId[] {
     const settings = this.#team.buckets.settings(bucket);
     return absentOwners(this.#team, settings, this.#team.placement.preferenceList(0, settings.n).primaries);

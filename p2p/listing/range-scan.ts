@@ -75,8 +75,8 @@ interface Group {
 }
 
 /**
- * Most peers to query when an owner is offline. In larger teams that is always the case, and querying everyone would
- * cost too much.
+ * Most peers to query when an owner is offline. In a large team some owner is always offline, and querying every peer
+ * would cost too much.
  */
 const ASKED_ALL_MAX = 16;
 /** Most query rounds per page. After that, a short page is returned. */

@@ -126,7 +126,7 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {
   if (a.version !== b.version) return a.version > b.version;
   if (a.by !== b.by) return a.by > b.by;
-  // An older release relays the same record without the `merging` field.
+  // Prefer the record with `merging: auto`, because an older release relays the same record without that field.
   if (a.settings.merging !== b.settings.merging) return a.settings.merging === 'auto';
   return settingsText(a.settings) > settingsText(b.settings);
 }

@@ -24,7 +24,7 @@ export interface DurableChange {
 /** `refusal` is `undefined` if the change was applied or `make` produced none. */
 export type FactsDone = (refusal: Refusal | undefined) => void;
 
-/** Exhausted only if peers change the same fact during each of this many commits. */
+/** Retry limit. It is reached only if peers change the same record during every attempt to commit. */
 const TRIES_MAX = 8;
 
 export class DurableChanges {

@@ -18,7 +18,7 @@ import { utf8Encode } from '../bytes/utf8.ts';
 import type { Admission, KnownAdmissions, MemberId, MemberRecord } from '../types.ts';
 import { readStatement, writeStatement } from './statement.ts';
 
-/** Finding another key with a listed hash takes 2^128 attempts. */
+/** Length of a truncated hash. Finding another key with the same hash takes 2^128 attempts. */
 const HASH_BYTES = 16;
 /**
  * Keeps a removal small enough to be sent with a member record. With more admissions, they are judged by date alone.

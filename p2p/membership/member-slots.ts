@@ -35,7 +35,7 @@ export class Column {
   readonly #make: (length: number) => Float64Array | Uint8Array;
   #values: Float64Array | Uint8Array;
 
-  /** @param kind `byte`: whole numbers up to 255, in an eighth of the memory. */
+  /** @param kind `byte` stores integers up to 255, in an eighth of the memory. */
   constructor(empty: number, kind: 'number' | 'byte' = 'number') {
     this.#empty = empty;
     this.#make = (length) => (kind === 'byte' ? new Uint8Array(length) : new Float64Array(length));

@@ -23,7 +23,10 @@ export const PARTING_ROW = 'parted/';
 const REPAIRED_MS = 60 * 60_000;
 /** Partings kept per member. A member that reconnects more often has received most changes in between. */
 const PARTINGS_MAX = 3;
-/** Shorter reconnections sync little, so consecutive ones count as one and do not evict the earlier parting. */
+/**
+ * A shorter connection syncs little data. Consecutive short connections count as one, so that they do not evict an
+ * earlier disconnection time.
+ */
 const BRIEFLY_MS = 60_000;
 /** Batches the writes, since a large team may lose many members at once. */
 const SAVED_AFTER_MS = 1_000;

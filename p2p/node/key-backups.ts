@@ -100,7 +100,8 @@ export class KeyBackups {
       if (command.dryRun) respond(outcome);
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
-    // The backup may restore a permanently lost record. The write checks again.
+    // Treat a permanently lost record as empty, so that the backup can restore it. The write checks the key's state
+    // again.
     const unread = (refusal: Refusal): void =>
       refusal.kind === 'unreachable' && this.#parts.isLost(ref)
         ? found({ object: EMPTY_OBJECT, away: [] })

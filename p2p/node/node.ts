@@ -492,7 +492,7 @@ export class Node {
     else if (message.kind.endsWith('-reply')) this.core.kernel.abandon(from, message.id);
   }
 
-  /** Starts the work that was waiting for disk space or for the store to become sure. */
+  /** Starts the work that was waiting for disk space, or for confirmation that the store is up to date. */
   #takePart(): void {
     for (const peer of this.core.team.alivePeers()) {
       this.#hintedHandoff.drain(peer);

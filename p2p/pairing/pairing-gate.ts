@@ -11,7 +11,7 @@ import type { Refusal } from './messages.ts';
 
 /** How long a declined device stays blocked, even if pairing is enabled again. */
 export const REFUSED_FOR_MS = 2 * 60_000;
-/** Pairing is disabled after this many attempts that showed their words but did not succeed. */
+/** Pairing is disabled after this many attempts that reached the verification step but did not succeed. */
 export const FAILED_ATTEMPTS_MAX = 10;
 const REFUSED_MAX = 256;
 

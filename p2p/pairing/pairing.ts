@@ -33,7 +33,7 @@ export interface SideInit extends Ends {
 }
 
 export type JoinerStep =
-  /** Send the frame, and display `digest` as words. */
+  /** Send the frame, and display `digest` as verification words. */
   | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly say: Uint8Array }
   | { readonly kind: 'invited'; readonly invite: string }
   | { readonly kind: 'refused'; readonly why: Refusal }
@@ -66,7 +66,7 @@ export class PairingJoiner {
 export type MemberStep =
   /** Send the frame, if this device is allowed to pair. */
   | { readonly kind: 'asked'; readonly say: Uint8Array }
-  /** Display `digest` as words until the user decides. */
+  /** Display `digest` as verification words until the user decides. */
   | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly asker: JoinerNames }
   | { readonly kind: 'broken' };
 
@@ -122,7 +122,7 @@ interface Transcript {
   readonly joiner: Uint8Array;
 }
 
-/** Hashes the whole transcript, so that any tampering changes the words. */
+/** Hashes the whole transcript, so that any tampering changes the verification words. */
 function digestOf({ joiner, member }: Ends, transcript: Transcript): Uint8Array {
   const writer = new ByteWriter().text('ringleaf pairing words 1').text(joiner).text(member);
   return sha256(writer.bytes(transcript.request).bytes(transcript.member).bytes(transcript.joiner).finish());

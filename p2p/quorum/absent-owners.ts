@@ -1,6 +1,6 @@
 /**
- * Detects when enough owners are silent to have acknowledged a write on their own. A lost store counts as one more
- * silent owner until its loss is settled (`membership/lost-stores.ts`).
+ * Detects when the owners that did not reply are enough to have acknowledged a write on their own. A lost store counts
+ * as one more such owner until the others have synced with each other (`membership/lost-stores.ts`).
  */
 import type { TeamState } from '../membership/team-state.ts';
 import { classOf } from '../ring/scope.ts';
@@ -9,7 +9,7 @@ import { overlapSize, quorumSize } from './quorum-size.ts';
 
 type Settings = Pick<BucketSettings, 'n' | 'w'>;
 
-/** @returns The offline primaries, or none if the rest must have every acknowledged write. */
+/** @returns The offline primaries, or an empty list if the online primaries must have every acknowledged write. */
 export function absentOwners(team: TeamState, settings: Settings, primaries: readonly MemberId[]): readonly MemberId[] {
   const away = primaries.filter((member) => team.liveness(member) !== 'alive');
   return mayHaveAlone(team, settings, primaries, away) ? away : [];

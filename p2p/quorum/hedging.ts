@@ -37,7 +37,7 @@ export interface HedgeSteps<R> {
   /** Called after each round of hedging. */
   readonly hedged: (request: R) => void;
   readonly evaluate: (request: R) => void;
-  /** Keep calling fallbacks after the client is answered, so that a write gets all its copies. */
+  /** If true, keep sending to fallbacks after the client has its response, so that a write gets all its copies. */
   readonly wantsAll: boolean;
 }
 
@@ -85,7 +85,7 @@ export class Hedging<R extends Hedged> {
     this.#steps.evaluate(request);
   }
 
-  /** @param silent A primary, or its fallback. */
+  /** @param silent The primary or fallback that has not replied. */
   #callFallbackFor(request: R, silent: MemberId): void {
     const {
       tally,

@@ -250,7 +250,10 @@ export class GetCoordinator {
     for (const [member, hash] of get.hashes) if (!get.objects.has(hash)) this.#fetchWhole(get, member, hash);
   }
 
-  /** Fetches the object behind an unknown digest, unless the pending local read may supply it. */
+  /**
+   * Fetches the full object from a member that replied with an unknown digest, unless the pending local read may supply
+   * that object.
+   */
   #fetchWhole(get: Get, member: MemberId, hash: HashText): void {
     const awaitsWhole = !get.isHedged && get.objects.size === 1 && get.tally.isOutstanding(this.#team.self);
     if (awaitsWhole || get.fetching.has(hash)) return;

@@ -17,8 +17,8 @@ export interface GetRequest {
    */
   readonly isThorough: boolean;
   /**
-   * Report "not found" on a quorum's replies, even if offline devices alone may have acknowledged a write. For work
-   * that cannot wait for them, and reports which owners were silent.
+   * Report "not found" once a quorum replies, even if offline devices alone may have acknowledged a write. Meant for
+   * callers that cannot wait for those devices; the result lists the owners that did not reply.
    */
   readonly acceptsMiss: boolean;
   readonly respond: (reading: Reading | Refusal) => void;

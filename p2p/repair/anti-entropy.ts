@@ -93,7 +93,7 @@ export interface AntiEntropyParts {
 interface RoundReport {
   /** The lost stores' revision when the round began. */
   readonly losses: number;
-  /** The peer had settled those losses by then. */
+  /** Whether the peer had already recovered from those lost stores. */
   readonly hadAll: boolean;
   readonly isWhole: boolean;
 }
@@ -115,7 +115,7 @@ export class AntiEntropy {
   /** Peers with a scheduled round, over all buckets or only fully replicated ones. */
   readonly #later = new Map<MemberId, 'everything' | 'of-all'>();
 
-  /** Peers that reported having settled the lost stores, with the revision at that time. */
+  /** Peers that reported having recovered from the lost stores, with the revision at that time. */
   readonly #whole = new Map<MemberId, number>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: AntiEntropyParts) {
@@ -179,7 +179,7 @@ export class AntiEntropy {
   }
 
   /**
-   * Records a round's progress towards settling lost stores. A member that does not store everything just waits until
+   * Records a round's progress in recovering from lost stores. A member that does not store everything just waits until
    * the owners have had time to sync with each other.
    */
   #recordRound(peer: MemberId, { losses, hadAll, isWhole }: RoundReport): void {

@@ -34,7 +34,7 @@ export interface DifferingRoots {
   readonly differing: readonly PartitionId[];
   /** Partitions that the peer has not fully fetched. */
   readonly owing: ReadonlySet<PartitionId>;
-  /** Whether the peer is actively fetching them. */
+  /** Whether the peer is actively fetching the partitions that it lacks. */
   readonly isFetching: boolean;
 }
 

@@ -79,7 +79,10 @@ export class MerkleServer {
     });
   }
 
-  /** Reports whether this member has settled these losses, so that syncing with it suffices. */
+  /**
+   * Replies whether this member has recovered from the listed lost stores. If it has, the peer needs to sync only with
+   * this member.
+   */
   lostStores({ id, removed }: MessageOf<'lost-stores'>, answer: Answer): void {
     const isOver = !this.#fencing.clones.isStale && this.#team.keepsAll('all') && this.#team.lostStores.isOver(removed);
     answer({ kind: 'lost-stores-reply', id, isOver });

@@ -20,7 +20,7 @@ type Roots = ReadonlyMap<PartitionId, Uint8Array>;
 export class MerkleTrees {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  /** Cached for whole classes only, so the settings bound the cache size. */
+  /** Root cache. Holds only scopes of all buckets with equal `n`, so the bucket settings bound its size. */
   readonly #roots = new Map<string, Map<PartitionId, Uint8Array>>();
   readonly #changedMs = new Map<PartitionId, number>();
   /** Counts changes, so that a root read before a change is not cached. */

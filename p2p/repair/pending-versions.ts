@@ -14,8 +14,8 @@ import type { KeyRef, MemberId } from '../types.ts';
 
 export const OWED_VERSIONS_ROW = 'self/owed-versions/';
 /**
- * Beyond this the oldest row is evicted, and retried only until shutdown. A peer that never replies must not crowd out
- * others.
+ * With more rows, the oldest is deleted from disk and retried only until shutdown. A peer that never replies must not
+ * crowd out others.
  */
 const ROWS_MAX = 10_000;
 

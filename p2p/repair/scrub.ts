@@ -96,7 +96,7 @@ export class Scrub {
    */
   check(partitions: readonly PartitionId[], done: (isSure: boolean) => void): void {
     if (this.#checked === undefined) return done(true);
-    // Run checks in sequence, so that repeated or concurrent ones find most partitions done.
+    // Run checks in sequence, so that a later check can skip the partitions that an earlier one verified.
     this.#checks.push(
       this.#kernel.reservations.held(() => {
         this.#checkAll(partitions, (isSure) => {

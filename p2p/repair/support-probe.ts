@@ -26,8 +26,8 @@ export interface SupportProbeOptions {
   /** A peer silent for this long is treated as an older release until it replies. Defaults to the request timeout. */
   readonly withinMs?: number;
   /**
-   * Interval for repeating the first probe, so that one lost frame is not taken for silence. By default it is not
-   * repeated.
+   * Interval for repeating the first probe, so that one lost frame does not make a peer look like an older release. By
+   * default the probe is sent once.
    */
   readonly repeatMs?: number;
   /** Called with the result of each probe. */

@@ -206,7 +206,8 @@ export class VersionTransfer {
       one.done(isWhole);
     };
     this.#missed.delete(name);
-    // A history that is complete for one arrival may not be for the other.
+    // If the key is already queued, clear `seen`: a history that is complete for one received copy may be incomplete
+    // for the other.
     this.#waiting.set(name, { ...one, seen: before === undefined ? one.seen : [], done });
     this.#workLater(one.from === undefined ? LATER_MS : 0);
   }

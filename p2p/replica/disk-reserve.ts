@@ -21,7 +21,7 @@ export type SpaceLevel = MessageOf<'disk-space'>['level'];
 const MIB = 1024 * 1024;
 /** Free space left to this device's own writes, and to LevelDB, which writes new tables before it deletes old ones. */
 const FLOOR_BYTES = 96 * MIB;
-/** The level rises only this far above its limit, so that it does not flap. */
+/** Free space must exceed a level's limit by this much before the level rises, so that it does not flap. */
 const HYSTERESIS_BYTES = 16 * MIB;
 const OBJECT_BYTES_MAX: Readonly<Record<SpaceLevel, number>> = { ample: Infinity, low: 64 * 1024, critical: 0 };
 const ANNOUNCE_EVERY_MS = 15_000;
@@ -39,7 +39,7 @@ export class DiskReserve {
   #pendingBytes = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
   readonly #peers = new Map<MemberId, { readonly level: SpaceLevel; readonly heardMs: number }>();
-  /** Peers that have answered an announcement. Earlier releases drop it. */
+  /** Peers that acknowledged our free space level. Earlier releases ignore the announcement. */
   readonly #informed = new Set<MemberId>();
   readonly #refusals = new Set<string>();
 
@@ -109,7 +109,10 @@ export class DiskReserve {
     );
   }
 
-  /** Whether the peer would send objects that are refused here, because it does not know the level. */
+  /**
+   * Whether the peer may send objects that this device would refuse, because it has not acknowledged our free space
+   * level.
+   */
   isUninformed(peer: MemberId): boolean {
     return this.level !== 'ample' && !this.#informed.has(peer);
   }

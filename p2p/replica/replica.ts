@@ -34,7 +34,7 @@ export interface Change {
   readonly late?: readonly StoredSibling[];
   /** Some incoming sibling follows writes that this replica never saw. */
   readonly isAfterMissed?: boolean;
-  /** Members for whom a hint of the new state goes into the same atomic batch. */
+  /** Members that get a hint for the new state, written in the same atomic batch. */
   readonly hintTargets: readonly MemberId[];
 }
 
@@ -46,8 +46,8 @@ export interface Changed {
 export interface Mutate {
   readonly ref: KeyRef;
   /**
-   * How to handle a damaged record; a write must not claim to have seen it. A temporarily unreadable record always
-   * fails, since its contents are unknown.
+   * How to handle a damaged record. A write's context must not cover versions that could not be read. A temporarily
+   * unreadable record always fails, since its contents are unknown.
    */
   readonly onDamage: 'fail' | 'start-empty';
   /** The data comes from a teammate, and is refused if the disk reserve has no space for it. */

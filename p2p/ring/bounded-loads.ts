@@ -117,7 +117,7 @@ class BoundedLoads {
   shift(gives: (load: number, bounds: Bounds) => boolean, takes: (load: number, bounds: Bounds) => boolean): void {
     const select = (wanted: typeof gives): number[] =>
       this.#bounds.flatMap((bounds, member) => (wanted(this.#kept[member]?.places.size ?? 0, bounds) ? [member] : []));
-    // Each path moves one copy off a source, so more paths than copies would mean a cycle.
+    // Bound the loop: each path moves one copy off a source, so more paths than copies would mean a cycle.
     for (let left = this.holders.length * (this.holders[0]?.length ?? 0); left > 0; left -= 1) {
       const [sources, receivers] = [select(gives), select(takes)];
       if (sources.length === 0 || receivers.length === 0) return;

@@ -48,7 +48,10 @@ export function fairShares(members: readonly RingMember[], n: number): ReadonlyM
   return shares;
 }
 
-/** Divides the total, by bisecting for the level at which the clamped `level · weight` values sum to it. */
+/**
+ * Splits `total` among the parts by weight, within each part's bounds. Bisects for the level at which the clamped
+ * `level · weight` values sum to `total`.
+ */
 function divide(total: number, parts: readonly Bounds[]): readonly number[] {
   const at = (level: number): number[] =>
     parts.map(({ weight, least, most }) => Math.min(most, Math.max(least, level * weight)));

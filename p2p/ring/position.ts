@@ -20,7 +20,7 @@ const STEP_BITS = 24;
 export const RING_STEPS = 2 ** STEP_BITS;
 const LEAF_BITS = Math.log2(LEAVES_PER_PARTITION);
 
-/** Q has to be a power of two, so that a partition is the leading bits of a position. */
+/** The partition count must be a power of two, so that a partition is the leading bits of a position. */
 export function isPartitionCount(count: number): boolean {
   return Number.isInteger(count) && count >= 1 && count <= PARTITIONS_MAX && (count & (count - 1)) === 0;
 }
@@ -45,7 +45,7 @@ export function keyRef(bucket: BucketName, key: string, partitions: number): Key
   return ref;
 }
 
-/** The partition and leaf whose arcs hold a position. */
+/** Returns the partition and Merkle leaf that contain a ring position. */
 export function arcOf(
   position: Position,
   partitions: number,

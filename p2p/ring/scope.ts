@@ -15,7 +15,7 @@ export function classOf(n: BucketSettings['n']): number {
   return n === 'all' ? 0 : n;
 }
 
-/** The number of copies in the form that placement takes. */
+/** Converts a scope's `n` to a bucket setting, where 0 becomes `'all'`. */
 export function copiesOf({ n }: Pick<Scope, 'n'>): BucketSettings['n'] {
   return n === 0 ? 'all' : n;
 }

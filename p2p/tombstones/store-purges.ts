@@ -9,9 +9,9 @@
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
-/** A hold on a key, valid until the key changes. */
+/** Tracks a tombstone that this member voted to collect. Valid until the key changes. */
 export interface Watch {
-  /** The store has been purged since the hold began. */
+  /** Whether the store has been purged since the vote. */
   isPurged: boolean;
 }
 
@@ -22,7 +22,7 @@ const PURGE_RESTS = 4;
 
 export class StorePurges {
   readonly #kernel: Kernel;
-  /** Returns the holds that still need a purge. */
+  /** Returns the tombstones that still need a purge. */
   readonly #unpurged: () => readonly Watch[];
   #isPurging = false;
   #tookMs = 0;

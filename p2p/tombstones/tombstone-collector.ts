@@ -191,8 +191,8 @@ export class TombstoneCollector {
   }
 
   /**
-   * Drops locally last, and only keys that all peers have dropped. While a tombstone remains here, it is proposed
-   * again.
+   * Drops the tombstones on peers first, then locally only those that every peer dropped. A tombstone that remains here
+   * is proposed again.
    */
   #drop(epoch: number, keys: Keys, done: () => void, asked = this.others(), tries = DROP_TRIES): void {
     if (keys.length === 0) {

@@ -24,7 +24,7 @@ const object = bytes(limits.OBJECT_BYTES);
 const partition = uint(bounds.PARTITIONS_MAX);
 const partitions = ascending(bounds.PARTITIONS_MAX, limits.PARTITIONS_IN_TREE);
 const leaf = uint(limits.LEAF_MAX);
-/** The keys that a tree is over: all buckets of `n` copies (0 = every member), or one of them. */
+/** The keys that a Merkle tree covers: all buckets with `n` copies (0 = every member), or a single bucket. */
 const scope = struct({ n: uint(bounds.COPIES_MAX), bucket: optional(bucket) });
 
 const indexEntry = struct({
@@ -240,7 +240,7 @@ export const messages = {
     owing: partitions,
     isFetching: flag,
   }),
-  /** Leaves of partitions, in the order that was asked. */
+  /** Requests the Merkle leaves of partitions. The reply keeps the requested order. */
   'tree-leaves': request(18, { id, scope, partitions }, ({ partitions: asked }) =>
     scan(asked.length * LEAVES_PER_PARTITION * HASH_BYTES),
   ),
@@ -298,7 +298,7 @@ export const messages = {
   ),
   /** `agreed` contains indexes of the proposed keys. `highest` is the sender's highest epoch. */
   'reap-reply': reply(49, { id, highest: epoch, agreed: ascending(limits.KEYS_IN_REAP - 1, limits.KEYS_IN_REAP) }),
-  /** A member's signed boot. Without a signature, a request for it. */
+  /** Carries a member's signed boot number. A message without a signature requests it. */
   'gossip-life': gossip(64, {
     member,
     boot,

@@ -58,7 +58,9 @@ export class Confirmations {
   readonly #byKey = new Map<string, Confirmation>();
   /** By key, the writes still awaiting acks. */
   readonly #open = new Map<string, Set<Confirmation>>();
-  /** When the ring used for `wanted` last changed. A time, so that a change back to an earlier ring also counts. */
+  /**
+   * When the ring used to compute `wanted` last changed. Comparing times also detects a change back to an earlier ring.
+   */
   #ringChangedMs: number;
   #revision: number;
   #order = 0;

@@ -63,8 +63,8 @@ export class DotAllocator {
   }
 
   /**
-   * Call when a key is dropped, with its context or `undefined` if that is unknown. The next write must not claim to
-   * have seen the dropped writes.
+   * Call when a key is dropped, with its context or `undefined` if that is unknown. The next write's context must not
+   * cover the dropped writes.
    */
   keyDropped(seen: CausalContext | undefined): void {
     if (seen === undefined || seen.upper.has(this.#actor)) this.renewActor();

@@ -91,7 +91,10 @@ export class PendingReplicas {
     }
   }
 
-  /** Lanes are ordered and a probe needs no disk, so its reply proves that the write arrived. */
+  /**
+   * Sends a probe after the write. Lanes are ordered and a probe needs no disk access, so the reply proves that the
+   * write arrived.
+   */
   #confirmReceipt(put: Put, member: MemberId, onReply: () => void): void {
     const id = this.#kernel.request(member, 'quorum', { kind: 'probe' }, (reply) => {
       // A hint can be stored only once the local commit has succeeded.

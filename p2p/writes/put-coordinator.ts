@@ -220,7 +220,10 @@ export class PutCoordinator {
     return merge(stored, tried.changed.object);
   }
 
-  /** The write's existing dot, if any. The first attempt is checked first, since a successor may no longer list it. */
+  /**
+   * Returns the dot that this write already has, if any. Checks the first attempt's dot first, since a later write may
+   * no longer list it as replaced.
+   */
   #dotOf({ request, tried }: Put, before: KeyObject): Dot | undefined {
     if (tried?.dot !== undefined && covers(before.context, tried.dot)) return tried.dot;
     return request.imported?.origin === undefined ? dotOfWrite(before, request) : undefined;

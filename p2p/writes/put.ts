@@ -23,7 +23,7 @@ export interface Put {
   readEpoch: number;
   context: CausalContext;
   stamp: number;
-  /** The newest writes with ids that `context` covers, this one too. */
+  /** The newest writes with ids that `context` covers, including this write. */
   writes: readonly ReplacedWrite[];
   /** The write's own dot, once it has one. */
   dot: Dot | undefined;

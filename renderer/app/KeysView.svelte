@@ -96,7 +96,7 @@
           {/if}
         {/key}
       {/if}
-      <!-- Outside the list's block, so that typed text survives if the team's first folder appears meanwhile. -->
+      <!-- Rendered outside the list's block, so that typed text survives if the team's first folder appears meanwhile. -->
       {#if isNew}
         <NewPage />
       {:else if shown !== undefined && entryKey !== undefined}

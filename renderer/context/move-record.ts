@@ -155,8 +155,8 @@ async function writeVersions(
   const living = siblings.find(({ deleted }) => !deleted);
   let parent = context;
   if (common !== undefined && !common.deleted) parent = await write(common, context);
-  // A deleted sibling needs a value to delete. That value is deleted first, so that it is not taken for the siblings'
-  // ancestor.
+  // Recreating a deleted sibling requires a value to delete. Write and delete that value first, so that it is not
+  // mistaken for the siblings' ancestor.
   else if (living !== undefined && siblings.some(({ deleted }) => deleted))
     parent = await write(DELETION, await write(living, context));
   for (const sibling of siblings) await write(sibling, parent);

@@ -269,7 +269,10 @@ export class Moves {
     return { done, stayed, why };
   }
 
-  /** Renames an explicitly created folder and updates the route. An empty folder has no note that would do either. */
+  /**
+   * Renames an explicitly created folder and updates the route. For an empty folder, no moved note triggers these
+   * updates.
+   */
   async #renameFolder({ from, to }: FolderNames, notes: number): Promise<void> {
     const { createdFolders, router } = this.#app;
     await createdFolders.rename(from, to).catch((error: unknown) => {
@@ -288,7 +291,7 @@ export class Moves {
     try {
       // Save first, or pending changes would be saved under the new title after the undo.
       await this.#saveOpenTexts();
-      // `stayed` holds the original moves, so that the undo can be retried.
+      // `stayed` lists the moves that could not be undone, so that the undo can be retried.
       const { done: back, stayed, why } = await this.#moveAll(moved, (one) => this.#undoOne(one));
       if (folder !== null) {
         const named = this.#renameFolder({ from: folder.to, to: folder.from }, moved.length);

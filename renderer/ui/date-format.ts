@@ -24,7 +24,7 @@ export function isMonthFirst(locale?: string): boolean {
   return parts.findIndex(({ type }) => type === 'month') < parts.findIndex(({ type }) => type === 'day');
 }
 
-/** Constructing a format takes as long as rendering a whole list. */
+/** Cached, because constructing a format takes as long as rendering a whole list. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Returns a cached format for the current language. Do not keep it: the language can change. */

@@ -1,6 +1,6 @@
 /** Sorts names by the system's locale, and numbers by value: `Shelf 2` before `Shelf 10`. */
 
-/** Created on first use, because that takes longer than rendering a list. */
+/** Created on first use, because constructing a collator takes longer than rendering a list. */
 let collator: Intl.Collator | undefined;
 
 export function compareNames(a: string, b: string): number {

@@ -8,7 +8,10 @@ const DAY_MS = 24 * HOUR_MS;
 /** Applies to the near future too, because the writer's clock may be ahead. */
 const JUST_NOW_MS = 45_000;
 
-/** Messages replace `Intl.RelativeTimeFormat`, which takes as long to construct as a whole list takes to render. */
+/**
+ * Uses catalogue messages instead of `Intl.RelativeTimeFormat`, which takes as long to construct as a whole list takes
+ * to render.
+ */
 const MINUTES = { unitMs: MINUTE_MS, past: 'minutesAgo', future: 'inMinutes' } as const;
 const UNITS = [
   { unitMs: 365 * DAY_MS, past: 'yearsAgo', future: 'inYears' },

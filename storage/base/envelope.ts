@@ -29,7 +29,7 @@ export function unseal(key: Buffer, sealed: Buffer): Buffer | undefined {
   return crc32(payload, crc32(key)) === sealed.readUInt32BE(0) ? payload : undefined;
 }
 
-/** Seals the payload with an inverted checksum, so that every reader treats the row as damaged. */
+/** Encodes a row with an inverted checksum, so that every reader treats it as damaged. */
 export function invalidatedRow(key: Buffer, payload: Buffer): Buffer {
   const sealed = seal(key, payload);
   for (let at = 0; at < CRC_BYTES; at += 1) sealed[at] = (sealed[at] ?? 0) ^ 0xff;

@@ -11,7 +11,7 @@ import type { Level, LevelFactory } from './level.ts';
 import { Snapshots } from './snapshots.ts';
 import { FileReader } from '../tables/file-reader.ts';
 
-/** One change to the database. `value` is a sealed payload, or `undefined` for a deletion. */
+/** One change to the database. `value` is a payload with its checksum, or `undefined` for a deletion. */
 export interface Operation {
   readonly key: Buffer;
   readonly value: Buffer | undefined;

@@ -12,7 +12,7 @@ import { WRITE_BUFFER_BYTES } from './level.ts';
 
 const PROBE_FILE = 'ringleaf-probe';
 const PROBE_CHUNK = Buffer.alloc(1024 * 1024);
-/** An open may write the whole replayed log to a table, plus a new manifest. */
+/** Free space needed to open LevelDB, which may write the whole replayed log to a table, plus a new manifest. */
 const PROBE_BYTES = WRITE_BUFFER_BYTES + PROBE_CHUNK.length;
 
 export interface ReadOnlyOptions {

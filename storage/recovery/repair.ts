@@ -143,7 +143,7 @@ async function mustFit(dir: string, bytes: number): Promise<void> {
 }
 
 interface Copied {
-  /** The number of objects, including hints, which may be all that the store holds. */
+  /** The number of objects copied. Includes hints, since a store may hold nothing else. */
   readonly kept: number;
   readonly records: number;
 }

@@ -30,7 +30,7 @@ export class FrameWriter {
   readonly #stream: Stream;
   readonly #budget: SendBudget;
 
-  /** @param room Shared by all writers of a host. */
+  /** @param budget Shared by all writers of a host. */
   constructor(stream: Stream, budget = new SendBudget()) {
     this.#stream = stream;
     this.#budget = budget;

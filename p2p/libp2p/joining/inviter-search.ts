@@ -29,7 +29,7 @@ export interface SearchInit {
   readonly log: NetLog;
 }
 
-/** The invite's addresses usually work, so the other methods start later. */
+/** Delay before trying other ways to find the inviter. The invite's own addresses usually work. */
 const HEAD_START_MS = 1_000;
 const TRIES_MAX = 6;
 const AGAIN_AFTER_MS = 500;

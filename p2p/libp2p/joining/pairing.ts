@@ -20,12 +20,12 @@ import { createGuestNode } from './guest-node.ts';
 export const PAIRING_PROTOCOL = '/ringleaf/pairing/1.0.0';
 /** Timeout for messages that need no user input. */
 const EXCHANGE_MS = 5_000;
-/** Time that users have to compare the words. */
+/** How long users have to compare the verification words. */
 export const COMPARING_MS = 60_000;
 
 export interface PairingPrompt extends JoinerNames {
   readonly member: MemberId;
-  /** Displayed as words for the users to compare. */
+  /** Displayed as verification words for the users to compare. */
   readonly digest: Uint8Array;
 }
 
@@ -98,7 +98,7 @@ export interface PairingRequest {
   readonly identity: Identity;
   readonly neighbour: Pick<Neighbour, 'member' | 'addresses'>;
   readonly asker: JoinerNames;
-  /** Called once with the digest to display as words. */
+  /** Called once with the digest to display as verification words. */
   readonly onCompare: (digest: Uint8Array) => void;
   /** Aborts when the user cancels. */
   readonly signal: AbortSignal;

@@ -35,7 +35,7 @@ export type WrappedKey =
   | { readonly by: 'passphrase'; readonly open: (passphrase: string) => Promise<Unwrapped> }
   | {
       readonly by: 'keychain';
-      /** The secret as the keychain sealed it. */
+      /** The secret, encrypted by the keychain. */
       readonly sealed: Uint8Array;
       readonly open: (secret: Uint8Array) => Unwrapped;
     };

@@ -5,7 +5,7 @@
 import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 
-/** Longer than discovery takes after startup. */
+/** How long a device must be without peers to count as isolated. Longer than peer discovery takes after startup. */
 export const ISOLATED_AFTER_MS = 8_000;
 
 export class Isolation {

@@ -123,7 +123,8 @@ type Bundle = readonly [ActivityEntry, ...ActivityEntry[]];
 function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
   const found: [ActivityEntry, ...ActivityEntry[]][] = [];
   for (const entry of entries) {
-    // Auto-merges are interleaved with other events, so look further back for their line.
+    // Auto-merges are interleaved with other events, so group this one with the last auto-merge rather than the last
+    // event.
     const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : found.at(-1);
     const before = last?.at(-1);
     if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);

@@ -14,7 +14,7 @@ interface SlotOptions<T> {
   readonly life: Pick<WindowPresence, 'id' | 'openWindowIds'>;
   readonly format: DraftFormat<T>;
   readonly prefix: string;
-  /** Separates slots of the same window. Without it, a slot continues the draft of its predecessor. */
+  /** Distinguishes slots of the same window. Without a suffix, a new slot reuses the previous slot's draft. */
   readonly suffix?: string;
 }
 
@@ -86,7 +86,8 @@ export class DraftSlot<T> {
   #store(draft: T): void {
     if (this.#tryStore(draft)) return void this.#removeAdopted();
     if (this.#adopted.length === 0) return;
-    // There may be room for the new draft only in place of the adopted ones.
+    // Storage may be too full for both the new draft and the adopted drafts. Remove the adopted ones, and restore them
+    // if storing still fails.
     const removed = this.#removeAdopted();
     if (this.#tryStore(draft)) return;
     for (const item of removed) this.#trySet(item);

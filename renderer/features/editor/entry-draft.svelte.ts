@@ -28,9 +28,9 @@ export class EntryDraft {
   readonly #context: DraftContext;
   readonly #text: Readonly<KeyText>;
   #slot: DraftSlot<Draft>;
-  /** Cleared once its edits are shown here. */
+  /** The previous editor of this key. Cleared once its edits are shown in this editor. */
   #previous: ClosedEntry | undefined;
-  /** A draft that cannot be shown until the key has a single text again. */
+  /** A draft that is held until the key's value is a single text again. */
   #postponed: Draft | null = null;
   /** Whether the text is a restored draft that has not been saved since. */
   isRestored = $state(false);
@@ -76,7 +76,7 @@ export class EntryDraft {
     return draft === null ? null : () => this.#undoDiscard(draft);
   }
 
-  /** Call when a version that was read has replaced the text. */
+  /** Call after the text was replaced with a version read from the store. */
   onReplaced(): void {
     this.isRestored = false;
   }
@@ -105,7 +105,7 @@ export class EntryDraft {
   async find(read: ReadResult): Promise<FoundDraft> {
     const { app, name } = this.#context;
     const stored = this.#slot.read() ?? (await this.#slot.adopt(1))[0] ?? null;
-    // The closed entry may hold more than fitted into the storage.
+    // The closed entry may have newer text than the stored draft, if storage was full.
     const isComplete = this.#previous === undefined || this.#previous.text.text === stored?.text;
     if (stored !== null && isComplete && (await wasSaved(app.client, name(), stored, read).catch(() => false))) {
       this.#slot.flush(null);

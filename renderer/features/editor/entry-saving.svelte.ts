@@ -126,7 +126,8 @@ export class EntrySaving {
     const { merge, isClosed, collaborators } = this.#context;
     const { remoteVersion } = this.#text;
     if (!this.needsSave || this.isRunning || this.#autosave.isSuspended) return;
-    // Further edits may have resolved the conflict. If not, a closed key has no user to ask and keeps both versions.
+    // Retry the merge, since further edits may have resolved the conflict. If it fails and the editor is closed, keep
+    // both versions.
     if (remoteVersion !== null && !merge(remoteVersion) && isClosed()) this.#text.keepMine();
     if (!this.canAutosave) return;
     if (this.#text.dirty && this.#autosave.shouldYield(collaborators()?.otherSavesFirst === true))
@@ -187,7 +188,10 @@ export class EntrySaving {
     return this.lastSave;
   }
 
-  /** The text has changed since an unconfirmed save. If that save arrived, this one needs its context to replace it. */
+  /**
+   * Rereads the key, then saves. Used when the text changed after an unconfirmed save: if that save arrived, replacing
+   * it requires its context.
+   */
   async #refreshAndRun(): Promise<void> {
     const before = this.#text.remoteVersion?.context;
     await this.#context.refresh();

@@ -125,7 +125,7 @@ export class Entry {
 
   close(): void {
     this.draft.flush();
-    // The valid fields of a record are saved without the invalid ones.
+    // Clear the validation error, so that a record's valid fields are saved without the invalid ones.
     this.#text.setInvalidReason(null);
     this.#isClosed = true;
     this.flush();
@@ -362,7 +362,7 @@ export class Entry {
     } else if (event.type === 'copies') {
       if (this.read !== null) this.#copies.onEvent(event, this.saving);
     } else if (this.read === null) {
-      // A read that is in flight may predate this change.
+      // Reload, because a read in flight may predate this change.
       void this.load();
     } else if (event.context !== this.read.context) void this.#remote.refresh();
   }

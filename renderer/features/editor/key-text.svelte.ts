@@ -12,7 +12,10 @@ import { splitBom } from './was-saved.ts';
 export interface Collaborators {
   /** Whether another window edits the same line and has the right to save first. */
   readonly otherSavesFirst: boolean;
-  /** Merges edits of one line as both screens showed them. `undefined` if this window and `by` did not see each other. */
+  /**
+   * Merges two edits of one line as both screens showed them. Returns `undefined` if this window and window `by` were
+   * not sharing their typing.
+   */
   interleave(by: string, common: string, mine: string, theirs: string): string | undefined;
 }
 

@@ -124,7 +124,7 @@ export class LiveTyping implements Collaborators {
     return interleave({ common, mine, theirs, contentType }, this.#isJson, other.window < this.#channel.window);
   }
 
-  /** Marks cannot be placed in a text that conflicts with the one the other windows have. */
+  /** Hide other users' edits during a conflict, because their offsets refer to a different text. */
   get #showsMarks(): boolean {
     return this.#entry.remoteVersion === null && !this.#entry.readOnly && this.hasOthers;
   }

@@ -55,7 +55,7 @@ export class RemoteChanges {
   /** Merges or shows a newer version if possible, and otherwise leaves the decision to the user. */
   apply(read: ReadResult): void {
     const { text, isClosed } = this.#context;
-    // A closed key has no user to ask; its edits are saved as a sibling.
+    // If the editor is closed, the user cannot resolve a conflict; the edits are saved as a sibling.
     if (this.merge(read) || isClosed()) return;
     if (text.canShow(read)) this.show(read);
     else if (!text.isDecided(read)) text.setRemoteVersion(read);

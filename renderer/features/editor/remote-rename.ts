@@ -8,7 +8,10 @@ import { readKey } from '../../../main/shared/reads.ts';
 import { writerOf, writerText } from '../../client/writer.ts';
 import type { EntryContext } from './entry-context.ts';
 
-/** A folder moves in batches, so a copy and its deletion are at most this many writes apart. */
+/**
+ * How many recent writes to remember. A folder moves in batches, so a copy and its deletion are at most this many
+ * writes apart.
+ */
 const RECENT_PUTS_MAX = 100;
 /** The longest time between copy and deletion, by the clock of the device that wrote both. */
 const APART_MS_MAX = 10_000;

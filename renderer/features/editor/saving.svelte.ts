@@ -1,4 +1,6 @@
-/** The two rules that every save of the editor and the table follows: one at a time, and a retry is the same write. */
+/**
+ * Enforces two rules for the editor's and the table's saves: they run one at a time, and a retry reuses the write id.
+ */
 import type { KeyName, Params, PatchResult, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import type { Client } from '../../client/client.ts';

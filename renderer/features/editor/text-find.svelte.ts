@@ -27,7 +27,7 @@ export interface FindQuery {
   readonly isWhole: boolean;
 }
 
-/** Matches are recounted at every keystroke, so counting stops here. */
+/** Limit on counted matches, because they are recounted at every keystroke. */
 export const MATCHES_MAX = 1_000;
 /** A longer selection is not used as the query. */
 const SELECTED_CHARS_MAX = 100;

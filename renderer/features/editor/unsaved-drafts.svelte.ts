@@ -10,7 +10,7 @@ import { asText, newest } from '../../client/sibling.ts';
 import { splitBom, wasSaved } from './was-saved.ts';
 import { createContext } from 'svelte';
 
-/** Another open window saves its drafts within this time. */
+/** Wait this long before reporting drafts as unsaved; another open window may still save them. */
 const GRACE_MS = 10_000;
 
 export class UnsavedDrafts {

@@ -33,7 +33,7 @@ const BITMAP_BYTES_MAX = 160_000_000;
  * less.
  */
 const CHUNK_BYTES = 64 * 1024;
-/** The limit for one read. pdf.js loads a damaged PDF into memory whole, in order to scan it. */
+/** Size limit for one read. pdf.js loads a damaged PDF entirely into memory to scan it. */
 const READ_BYTES_MAX = 256 * 1024 * 1024;
 /** The directory of decoders, character maps and fonts that load on demand. `vite.config.ts` copies them there. */
 const PARTS = 'pdf/';

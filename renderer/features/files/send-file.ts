@@ -15,7 +15,7 @@ export interface Sending {
   readonly name: KeyName;
   readonly file: Blob & { readonly lastModified?: number };
   readonly contentType: string;
-  /** Reuse it for retries, so that a lost response does not create a second version. */
+  /** Reuse this id for retries, so that a lost response does not create a second version. */
   readonly writeId?: string;
 }
 

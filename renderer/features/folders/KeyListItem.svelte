@@ -171,7 +171,7 @@
     background: var(--bg-sunken);
     color: var(--text);
   }
-  /* On phones, the long-press menu offers the copies instead. */
+  /* On phones, the copies indicator is not tappable; the long-press menu shows the copies instead. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .copies {
       pointer-events: none;

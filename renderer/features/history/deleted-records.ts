@@ -40,7 +40,7 @@ export async function deleteSeen(
   name: KeyName,
   seen: ReadResult | null,
 ): Promise<Deleted> {
-  // Edits that this window saved after the confirmation opened are deleted too.
+  // Also delete edits that this window saved after the confirmation dialog opened.
   const ownContext = lastWriteContext(client, name);
   const { write, replaced = seen ?? NOTHING_READ } = await client.deleteRecord({
     ...name,

@@ -4,7 +4,7 @@ import { compare } from './compare.ts';
 import type { FieldDiff } from './field-diff.ts';
 
 export interface RecordSave extends FieldDiff {
-  /** True if the history is thinned here, so the diff may span several saves. */
+  /** True if intermediate versions were pruned, so the diff may span several saves. */
   readonly isOfMany: boolean;
 }
 

@@ -55,7 +55,7 @@ export class FolderRestore {
   readonly descriptions = new SvelteMap<string, string>();
   /** The records that the restore would change. */
   found = $state.raw<readonly RestoredKey[]>([]);
-  /** Records whose state at that time is unknown. */
+  /** Records whose state at the target time is unknown. */
   unknown = $state.raw<readonly string[]>([]);
   /** Offline devices that may hold the only copy of a newer write. */
   away = $state.raw<readonly string[]>([]);

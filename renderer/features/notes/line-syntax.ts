@@ -27,7 +27,7 @@ export interface LineSyntax {
   readonly block: BlockKind;
   /** The heading level, 1 to 6, or 0 for other lines. */
   readonly level: number;
-  /** The nesting depth in lists. `quotes` is the same for block quotes. */
+  /** The nesting depth in lists. `quotes` is the nesting depth in block quotes. */
   readonly lists: number;
   readonly quotes: number;
   readonly isDone: boolean;

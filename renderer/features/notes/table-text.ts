@@ -158,7 +158,8 @@ export function removeColumn({ text, rows, ruler }: Table, column: number): read
     if (row === undefined || part === undefined) return [];
     // Remove the cell and the pipe after it.
     if (row.isOpened && row.isClosed) return [{ from: part.from, to: part.to + 1, insert: '' }];
-    // Rewrite the row with both outer pipes, or the rest could be read as a heading, a blank line or a shorter row.
+    // Rewrite the row with both outer pipes, or its remaining text could be parsed as a heading, a blank line or a
+    // shorter row.
     const left = row.parts.filter((one) => one !== part).map((one) => ` ${text.slice(one.from, one.to).trim()} |`);
     return [{ from: row.from, to: row.to, insert: `|${left.length === 0 ? '  |' : left.join('')}` }];
   });

@@ -62,7 +62,7 @@ export function withNewColumns(
 
 /**
  * Widens the columns to fit these rows too.
- * @param made The widths that the user set, by column name. Those columns do not change.
+ * @param userWidths The widths that the user set, by column name. Those columns do not change.
  */
 export function widenedColumns(
   columns: readonly Column[],

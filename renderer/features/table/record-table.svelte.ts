@@ -39,7 +39,7 @@ const LATER_ROWS = 1_000;
 export const ROWS_MAX = 100_000;
 /** The most keys that one request may name. */
 const KEYS_PER_REQUEST_MAX = 64;
-/** If more records change, the whole table is reloaded. */
+/** If more than this many records change, the whole table is reloaded. */
 const CHANGED_MAX = 1_000;
 const CHANGES_PAUSE_MS = 120;
 /** Longer synchronous work would delay a frame. */

@@ -138,7 +138,7 @@ export class SelectionCommands {
       this.keys.map((key) => ({ bucket, key })),
       {
         ...(mayMeanCells && { instead: { label: t('clearInstead'), run: () => void this.report(editing.clear()) } }),
-        // Activates the row that takes their position, unless another cell is active by then.
+        // Activate the row that replaces the deleted rows, unless another cell is already active.
         onGone: (names) =>
           void table.refresh(names.map(({ key }) => key)).then(
             () => selection.index < 0 && selection.set(top, column),
@@ -191,7 +191,8 @@ export class SelectionCommands {
     const [first = []] = block;
     const [only] = first;
     if (selection.area.top < 0 || only === undefined || editing.typed !== null) return false;
-    // A block that is pasted on the name column is a table of its own, so the grid does not handle it.
+    // A multi-row, multi-column block pasted on the name column is a whole table, not cell values, so the grid does not
+    // handle it.
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
     const { aims, beyond } = editing.pasted(block, pasteConverter(data, block));
     const plan = planChanges(aims);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows the progress of a request to join a nearby team, and the words to compare. */
+  /** Shows the progress of a request to join a nearby team, and the verification words. */
   import type { AskedNeighbour } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Previews an invitation. Its content is unverified until the users compare the words. */
+  /** Previews an invitation. Its content is unverified until the users compare the verification words. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { InviteFacts } from '../../../main/contract/index.ts';
   import MemberWords from '../../ui/MemberWords.svelte';

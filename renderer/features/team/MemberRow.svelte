@@ -111,7 +111,7 @@
     .alive {
       justify-self: end;
     }
-    /* Moves beside the six words. */
+    /* Place this beside the verification words. */
     .rest {
       grid-row: auto;
       grid-column: 3;

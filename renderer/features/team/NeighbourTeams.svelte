@@ -13,7 +13,7 @@
     welcome: Welcome;
     /** Whether to show the field for the user's name. */
     asksAbove: boolean;
-    /** Whether that field takes the focus. */
+    /** Whether the user name field gets the focus. */
     isNext: boolean;
   }
   let { neighbours, welcome, asksAbove, isNext }: Props = $props();

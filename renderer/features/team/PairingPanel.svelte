@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lets a nearby computer ask to join, and shows the words to compare. */
+  /** Lets a nearby computer ask to join, and shows the verification words. */
   import { DoorOpen } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';

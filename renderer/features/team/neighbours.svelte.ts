@@ -40,7 +40,7 @@ export class Neighbours {
     }
   }
 
-  /** Confirms that the words match. */
+  /** Confirms that the verification words match. */
   async confirm(): Promise<void> {
     this.info = await this.#client.confirmWords({}).catch(() => this.info);
   }

@@ -158,7 +158,7 @@ function markCursor(
   if (!mark.here.includes(member)) marks.set(name, { ...mark, here: [...mark.here, member] });
 }
 
-/** Returns `undefined` if their value is unchanged or equals the local one. */
+/** Returns `undefined` if the remote value is unchanged or equals the local value. */
 function compare<T>(was: T, mine: T, theirs: T): { readonly is: 'theirs' | 'both' } | undefined {
   if (theirs === was || theirs === mine) return undefined;
   return { is: mine === was ? 'theirs' : 'both' };

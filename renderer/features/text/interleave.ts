@@ -19,7 +19,7 @@ import { applySplices, typedSplices } from './unsaved.ts';
 const SENTENCE_WORDS_MIN = 5;
 
 /**
- * @param isFirst Whether their insertion comes first when both insert at the same offset.
+ * @param isFirst Whether the remote insertion comes first when both sides insert at the same offset.
  * @returns `undefined` for a conflict.
  */
 export function interleave(

@@ -9,7 +9,7 @@ export interface Piece extends TypedSplice {
   readonly cursor: number | null;
 }
 
-/** @param isFirst Whether their insertion comes first when both insert at the same offset. */
+/** @param isFirst Whether the remote insertion comes first when both sides insert at the same offset. */
 export function rebase(theirs: readonly Piece[], mine: readonly TypedSplice[], isFirst: boolean): readonly Piece[] {
   return theirs.flatMap(({ from, to, insert, cursor }) => {
     const at = mapOffset(mine, from, isFirst);

@@ -56,7 +56,7 @@ export type RemoteChange = Omit<Sides, 'mine'>;
 const STEPS_MAX = 500;
 /** Limit on the characters that all steps together delete and insert. */
 const CHARACTERS_MAX = 4_000_000;
-/** Limit per operation, because merging a long list takes about 50 ms. */
+/** Maximum merges per operation, because merging a long list takes about 50 ms. */
 const MERGES_MAX = 10;
 
 export function opened(text: string): UndoHistory {

@@ -58,7 +58,7 @@ export class SheetImport {
   /** The heading row that was used, or 0 for none. */
   headerRow = $state(0);
   readonly hasHeadings = $derived(this.headerRow > 0);
-  /** The user's choices; the member detects the rest. */
+  /** The sheet and heading row that the user chose. The member detects any that is unset. */
   #source: Source = {};
   /** Lets a row named `7` update the record `007`. */
   respelled = $state(true);
@@ -92,7 +92,8 @@ export class SheetImport {
   async check(file: File): Promise<void> {
     this.#file = file;
     this.name = file.name;
-    // A derived folder name follows the file, so that a second file is not imported into the first one's folder.
+    // Update the folder name unless the user typed it, so that a second file is not imported into the first file's
+    // folder.
     if (this.folder === '' || this.folder === this.#folderOfFile)
       this.folder = this.#folderOfFile = folderOf(file.name);
     [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = [
@@ -148,7 +149,7 @@ export class SheetImport {
     await this.#chooseSource({ ...(this.sheet !== '' && { sheet: this.sheet }), headings });
   }
 
-  /** The columns change with the source, so choices about them are reset. */
+  /** Changing the sheet or heading row changes the columns, so this also resets the column choices. */
   async #chooseSource(source: Source): Promise<void> {
     this.#source = source;
     this.key = '';

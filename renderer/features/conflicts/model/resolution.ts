@@ -80,7 +80,7 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
 }
 
 /**
- * The choices that take one version everywhere. For a deleted version, that is only the choice to delete.
+ * Returns the choices that select one version for every decision. For a deleted version, the only choice is to delete.
  * @param column -1 is the base.
  */
 export function choicesForColumn(model: MergeModel, column: number): Choices {

@@ -138,8 +138,8 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
 }
 
 /**
- * Returns a context that also covers the rewritten base, so that the last version descends from it too. After a
- * concurrent write it keeps the old context, which leaves more to decide but overwrites no one's edit.
+ * Returns a context that also covers the rewritten base, so that the last version descends from the base too. After a
+ * concurrent write, returns the old context instead; that leaves more conflicts but overwrites no edit.
  */
 async function contextOfOwn(api: WriteApi, { name, context }: Undo, own: ReadonlySet<string>): Promise<string> {
   const read = await api.get(name).catch((error: unknown) => {

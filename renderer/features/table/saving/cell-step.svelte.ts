@@ -55,7 +55,7 @@ export class CellStep {
   #pass: Pass = newPass(false, true);
 
   phase = $state<StepPhase>('review');
-  /** The number of cells processed in the current pass. */
+  /** The number of cells processed by the running save, undo or redo. */
   done = $state(0);
   saved = $state(0);
   /** The keys of records that were skipped because someone else changed the field. */
@@ -83,7 +83,7 @@ export class CellStep {
     return this.phase === 'running' || this.phase === 'undoing';
   }
 
-  /** @returns false if an undo or redo superseded this pass. */
+  /** @returns false if an undo or redo superseded this run. */
   run(): Promise<boolean> {
     return this.#runPass(newPass(false, this.phase === 'review'), this.#cells);
   }
@@ -262,8 +262,8 @@ function savedBefore(cell: Cell): string | undefined {
 }
 
 /**
- * The values that the field may hold before this change. An earlier step that failed may have been saved, if only its
- * reply was lost.
+ * Returns the values that the field may hold before this change. An earlier step that failed may still have been saved,
+ * with only its reply lost.
  */
 function possibleValues({ before, earlier }: Cell): readonly (string | undefined)[] {
   if (earlier === undefined || earlier.cell.isApplied !== earlier.isBack) return [before];

@@ -52,7 +52,7 @@ export class TableTyping {
     const { row } = cell;
     if (this.#cell !== null && this.#cell.row.key !== row.key) this.#withdraw(this.#cell.row.key);
     if (row.text !== undefined && row.text !== this.#saved[0]?.text) {
-      // Other windows may not have read this table's last save yet, so keep the text before it.
+      // Keep the text from before this table's last save, because other windows may not have read that save yet.
       const isOwn = this.#lastCell?.row.key === row.key && this.#lastCell.text === row.text;
       this.#saved = withSaved(isOwn ? this.#saved : [], row.text, isOwn ? this.#channel.memberId : null);
     }
