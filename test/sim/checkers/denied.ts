@@ -52,8 +52,8 @@ function lossesOf({ members }: Simulator, { id }: KeyRef): number {
 }
 
 /**
- * Returns the writes that a quorum of owners acknowledged and at least one owner still holds. Assumes that copies are
- * lost only when devices are removed.
+ * Returns the writes that a quorum of owners acknowledged, and that are still held by each of those owners that is left
+ * in the team (at least one).
  */
 function lastingWrites(sim: Simulator, history: History, member: SimMember, ref: KeyRef): readonly WriteRecord[] {
   const team = member.node?.core.team;
