@@ -30,7 +30,7 @@ export class EntryDraft {
   #slot: DraftSlot<Draft>;
   /** The previous editor of this key. Cleared once its edits are shown in this editor. */
   #previous: ClosedEntry | undefined;
-  /** A draft that is held until the key's value is a single text again. */
+  /** A draft whose restore is postponed until the key's value is editable again. */
   #postponed: Draft | null = null;
   /** Whether the text is a restored draft that has not been saved since. */
   isRestored = $state(false);

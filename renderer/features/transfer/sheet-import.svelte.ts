@@ -58,7 +58,7 @@ export class SheetImport {
   /** The heading row that was used, or 0 for none. */
   headerRow = $state(0);
   readonly hasHeadings = $derived(this.headerRow > 0);
-  /** The sheet and heading row that the user chose. The member detects any that is unset. */
+  /** The sheet and headings that the user chose. The member detects whatever is unset. */
   #source: Source = {};
   /** Lets a row named `7` update the record `007`. */
   respelled = $state(true);
