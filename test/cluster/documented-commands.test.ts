@@ -1,6 +1,6 @@
 /**
- * Every command in the README and under docs/ works as it is written: each block marked `sh` runs
- * in a copy of the project's folder, against a member on loopback.
+ * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the
+ * project folder, against a member on loopback.
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -14,10 +14,12 @@ import { PATIENCE_MS } from '../patience.ts';
 import { removeDir, startMember, temporaryDir, type RunningMember } from './member-harness.ts';
 
 const BLOCK_MAX_MS = PATIENCE_MS;
-/** npm takes a second or more to find what `PATH` has as well. The README's commands go through it. */
+/**
+ * Replaces `npx` with a direct call, which saves a second per command. The README's commands still use the real `npx`.
+ */
 const QUICK_NPX = 'npx() { "$@"; }\n';
 
-/** Commands that are not run here, by how they begin, and why. */
+/** Commands that this test skips, by prefix, with the reason for each. */
 const NOT_HERE: Readonly<Record<string, string>> = {
   'npm ci': 'installs the project in which this test runs',
   'npm start': 'opens a window until it is closed: test/e2e/quickstart.test.ts follows the README',
@@ -71,7 +73,7 @@ describe('commands in the documentation', () => {
       );
   }
 
-  it('leaves out no command without need', () => {
+  it('every skipped command still appears in the documentation', () => {
     const left = new Set(blocks.flatMap(({ text: script }) => script.split('\n').map(reasonOf)));
     assert.deepEqual(
       Object.keys(NOT_HERE).filter((start) => !left.has(start)),

@@ -1,4 +1,4 @@
-/** Tests restoring an old copy of a data folder after the team has reaped the tombstones of later deletions. */
+/** Tests restoring an old copy of a data folder after the team has collected the tombstones of later deletions. */
 import assert from 'node:assert/strict';
 import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ async function startTeam(dir: string): Promise<RunningMember[]> {
   return members;
 }
 
-/** Whether every member has reaped the key's tombstone. */
+/** Whether every member has collected the key's tombstone. */
 async function isForgotten(members: readonly RunningMember[], key: string): Promise<boolean> {
   for (const member of members) {
     const { status, headers } = await member.ask('GET', `${KEYS}/${key}`);

@@ -1,4 +1,4 @@
-/** Runs `ringleaf start` with a day shortened to one millisecond, so tombstones are reaped within seconds. */
+/** Runs `ringleaf start` with a day shortened to one millisecond, so tombstones are collected within seconds. */
 import { partsWith } from '../../main/member/parts.ts';
 import { start } from '../../main/member/start.ts';
 import { DEFAULT_CONFIG } from '../../p2p/index.ts';

@@ -58,7 +58,7 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
     });
     const SOUND = { records: REFS.length, damaged: [], unlisted: [], miscounted: [] };
 
-    it('ST-10 looks at every record once, whole leaves at a time', async () => {
+    it('ST-10 visits every record once, a whole Merkle leaf at a time', async () => {
       assert.deepEqual(found([await store.scan(undefined, 1_000)]), SOUND);
       for (const recordsMax of [1, 2, 3, 8])
         assert.deepEqual(found(await pages(recordsMax)), SOUND, `${recordsMax} at a time`);
@@ -82,7 +82,7 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
       assert.deepEqual(found(await pages(2)), SOUND, 'written anew it is whole');
     });
 
-    it('ST-10 reports a leaf with a wrong sum, also empty ones', async () => {
+    it('ST-10 reports a leaf with a wrong hash, even an empty leaf', async () => {
       await store.commit([put(2, new Uint8Array(8).fill(200))]);
       await store.commit([{ kind: 'drop', ref: REFS[7]!, leafDelta: new Uint8Array(8), keysDelta: -1 }]);
       const miscounted = [placeOf(REFS[2]!), placeOf(REFS[7]!)];

@@ -218,7 +218,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       }
     });
 
-    it('RP-1 pages through keys of which only deletions are left', async () => {
+    it('RP-1 pages through keys that have only tombstones', async () => {
       const [a, b, c] = ['a', 'b', 'c'].map((key) => keyRef('deleted', key)) as [KeyRef, KeyRef, KeyRef];
       const note = (ref: KeyRef, notedAt: number | undefined): Mutation => ({ kind: 'deletion', ref, notedAt });
       for (const [index, ref] of [a, b, c].entries())
@@ -275,7 +275,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     const hintsFor = (target: string, afterId?: string, bytesMax = Infinity) =>
       store.hints({ target, afterId, limit: 10, bytesMax });
 
-    it('HH-7 reads hints up to a size, and always one', async () => {
+    it('HH-7 reads hints up to a size limit, but always at least one', async () => {
       const [small, large, last] = ['a', 'b', 'c'].map((key) => keyRef('hint', `bounded-${key}`)) as [
         KeyRef,
         KeyRef,

@@ -66,7 +66,7 @@ test('the product never sets HTML from text', () => {
   );
 });
 
-test('every id in a title is one tested rule', () => {
+test('rule ids are unique, and match the ids in test titles', () => {
   const rules = globSync('test/rules/*.md', { cwd: ROOT }).flatMap((page) =>
     [...textOf(page).matchAll(/^- \*\*([A-Z]{2}-\d+)\*\*/gm)].map(([, id = '']) => id),
   );

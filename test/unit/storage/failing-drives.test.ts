@@ -67,7 +67,7 @@ test('ST-126 after a crash, all tables are checked before LevelDB opens', () =>
     await first.beforeOpening();
     assert.deepEqual(first.warnings, []);
     first.closed();
-    // The bad table's turn passes with a working reader, and that run ends without a clean close.
+    // Check the bad table with a working reader, so that nothing is found, and skip the clean close.
     const skipped = new TableChecks(dir, 1);
     await skipped.beforeOpening();
     const afterwards = checks();
@@ -75,7 +75,7 @@ test('ST-126 after a crash, all tables are checked before LevelDB opens', () =>
     assert.equal(afterwards.warnings.length, 1);
   }));
 
-test('ST-127 a missing manifest sets the folder aside in any language', () =>
+test('ST-127 a store without its manifest is archived, whatever the system language', () =>
   withSample(async ({ dir }) => {
     for (const name of readdirSync(dir)) if (name.startsWith('MANIFEST')) rmSync(join(dir, name));
     const german = (path: string) => {

@@ -302,7 +302,7 @@ describe('actors', () => {
     }
   });
 
-  it('ST-4 the most faithful copies are still recognised', async () => {
+  it('ST-4 copies made with cp -a or hard links are still detected', async () => {
     const dir = await freshDir();
     await fill(dir);
     for (const how of ['-a', '-al']) {

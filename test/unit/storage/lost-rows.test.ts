@@ -119,7 +119,7 @@ describe('ST-33 records that were in a lost part of a table', () => {
   });
 });
 
-it('ST-33 a part of a file that is listed and lost is damaged', async () => {
+it('ST-33 a lost file part that is still indexed is reported as damaged', async () => {
   const root = mkdtempSync(join(tmpdir(), 'ringleaf-lost-'));
   roots.push(root);
   const [lost, absent] = ['lost', 'absent'].map((key) => keyRef(PARTS_BUCKET, key));

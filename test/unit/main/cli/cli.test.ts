@@ -478,7 +478,7 @@ test('the doctor’s output contains no control characters', async () => {
   );
 });
 
-test('invites are listed and withdrawn, beside members’ words', async () => {
+test('invites can be listed and withdrawn, and members are shown with their six words', async () => {
   const asked: string[] = [];
   const invites = [
     { inviteId: '00ff00ff00ff00ff', madeAt: 'then', expiresAt: 'later', used: null },
@@ -628,7 +628,7 @@ test('CL-163 a value that begins with a dash is a value', async () => {
   );
 });
 
-test('CL-164 put writes all that it is given, or nothing', async () => {
+test('CL-164 put rejects ambiguous or unreadable input and writes nothing', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     assert.match((await run(dir, 'put', 'b', 'k', 'two', 'words')).err, /"words" is one word too many.*quotes/);
@@ -639,7 +639,7 @@ test('CL-164 put writes all that it is given, or nothing', async () => {
   assert.deepEqual(puts, []);
 });
 
-test('CL-186 where names the devices with copies', async () => {
+test('CL-186 the where command names the devices with copies', async () => {
   const placed = {
     partition: 3,
     position: 'ff',
@@ -660,7 +660,7 @@ test('CL-186 where names the devices with copies', async () => {
   );
 });
 
-test('CL-185 a command with a word too many does nothing', async () => {
+test('CL-185 a command with an extra argument does nothing', async () => {
   const asked: string[] = [];
   await withMember(
     (request, response) => {

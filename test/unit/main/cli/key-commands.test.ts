@@ -61,7 +61,7 @@ test('CL-190 resolve replaces what --context covers, and no more', async () => {
   );
 });
 
-test('CL-190 restore shows several values and replaces one', async () => {
+test('CL-190 restore replaces a single value, but only lists several siblings', async () => {
   const earlier = [sibling('z:1', 'old')];
   for (const [there, code, context] of [
     [[sibling('a:1', 'A'), sibling('b:1', 'B')], 3, undefined],
@@ -82,7 +82,7 @@ test('CL-190 restore shows several values and replaces one', async () => {
   }
 });
 
-test('CL-187 a command that writes no record goes on without --context', async () => {
+test('CL-187 a read-only command warns about --context and ignores it', async () => {
   const { answer } = keyWith([sibling('a:1', 'A')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--json', '--context', 'seen');

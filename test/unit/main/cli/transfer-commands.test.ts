@@ -99,7 +99,7 @@ test('SH-9 an import reports its guesses and omissions', async () => {
   );
 });
 
-test('SH-15 an import says how many names look respelled, and what to type', async () => {
+test('SH-15 an import reports how many names look reformatted, and the command to match them', async () => {
   const asked: string[] = [];
   const respelled = [
     { row: 2, name: '7', keys: ['007'] },

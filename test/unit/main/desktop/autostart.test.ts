@@ -18,7 +18,7 @@ test('DM-8 the folder is that of the XDG specification', () => {
   assert.equal(autostartDir({ XDG_CONFIG_HOME: 'relative' }, '/home/ada'), '/home/ada/.config/autostart');
 });
 
-test('DM-8 a command is escaped at both levels of the entry', () => {
+test('DM-8 the autostart entry escapes and quotes its command', () => {
   const text = autostartText(['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
   assert.match(text, /^\[Desktop Entry\]\nType=Application\nName=Ringleaf\n/);
   const exec = /^Exec=(.*)$/m.exec(text)?.[1] ?? '';

@@ -50,7 +50,7 @@ test('DM-3 conflicts that come together are one notification', () => {
   );
 });
 
-test('DM-3 notifications keep the quiet time, despite many conflicts', () => {
+test('DM-3 notifications are rate-limited, however many conflicts arrive', () => {
   const storm = Array.from({ length: 2_000 }, (_, nth) => [nth * 100, conflict(`k${nth}`)] as const);
   const shown = run(storm, 100 * QUIET_MS);
   for (const [nth, { at }] of shown.entries()) if (nth > 0) assert.ok(at - shown[nth - 1]!.at >= QUIET_MS, String(at));

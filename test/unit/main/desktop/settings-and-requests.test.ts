@@ -109,7 +109,7 @@ test('DM-1 every call to the member settles', async () => {
   }
 });
 
-test('DM-14 the package of a bundled module is the innermost', () => {
+test('DM-14 a bundled module is attributed to its innermost package', () => {
   assert.equal(
     packageFolderOf('/p/node_modules/a/node_modules/@s/b/x/y.js?v=1'),
     '/p/node_modules/a/node_modules/@s/b',

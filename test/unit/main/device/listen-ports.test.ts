@@ -12,7 +12,7 @@ test('MB-150 the first port is outside the ephemeral range', async () => {
   assert.deepEqual([listen[1], lost], ['/ip4/127.0.0.1/tcp/4001', []]);
 });
 
-test('MB-150 the port of the record is kept unless taken', async () => {
+test('MB-150 the port in the member record is reused unless it is taken', async () => {
   const [first = ''] = (await planListening([ANY], [])).listen;
   const recorded = [`${first}/p2p/x`];
   assert.deepEqual(await planListening([ANY], recorded), { listen: [first], lost: [] });

@@ -30,7 +30,7 @@ test('QP-21 the machine id is parsed on macOS and Windows', () => {
     assert.deepEqual([platformUuidIn(text), registryGuidIn(text)], [undefined, undefined], text);
 });
 
-test('QP-21 the hashed id survives a system that once fails', async () => {
+test('QP-21 the saved machine id is used when the system lookup fails', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-machine-'));
   const told = await machineId(dir, () => Promise.resolve('5f6a1a2b-3c4d-5e6f-8090-a1b2c3d4e5f6'));
   assert.match(told, /^[0-9a-f]{32}$/);

@@ -12,7 +12,7 @@ class FakeTerminal extends PassThrough {
   }
 }
 
-test('SC-15 the variable is removed and answers once', async () => {
+test('SC-15 RINGLEAF_PASSPHRASE is removed from the environment and tried once', async () => {
   const env: NodeJS.ProcessEnv = { RINGLEAF_PASSPHRASE: 'correct horse', PATH: '/bin' };
   const ask = askGiven(takePassphrase(env), () => assert.fail('nobody else is asked'));
   assert.deepEqual(env, { PATH: '/bin' });

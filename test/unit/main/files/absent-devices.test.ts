@@ -88,7 +88,7 @@ async function backupOf(team: SmallTeam, { value, contentType }: EncodedManifest
   return lines.map((line) => Buffer.from(`${JSON.stringify(line)}\n`));
 }
 
-/** Runs one sweep after the notes have aged enough. */
+/** Runs one sweep, by default two hours in the future so that unused file parts are old enough to free. */
 async function sweep(
   team: SmallTeam,
   files: Files,
@@ -271,7 +271,7 @@ test('FI-6 a read waiting for a device does not block other reads', async () => 
   await Promise.all(readers);
 });
 
-test('FI-10 a file taken into use during a sweep stays', async () => {
+test('FI-10 a file that gains a reference during a sweep is kept', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const record = await store(files, 'abc');
@@ -423,7 +423,7 @@ test('FI-10 an offline leaving device still blocks freeing file parts', async ()
   }
 });
 
-test('FI-10 a file added again on an absent device stays', async () => {
+test('FI-10 a file added again on an offline device is kept', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   const only = (...names: readonly string[]): void => {

@@ -75,7 +75,7 @@ test('FI-22 a download link serves one version', async () => {
   });
 });
 
-test('FI-22 a replaced version is read while others are away', async () => {
+test('FI-22 a replaced version can be read while other devices are offline', async () => {
   const links = new FileLinks();
   const call = ((_call: string, { r }: { readonly r?: string }) =>
     r === 'one'

@@ -77,7 +77,7 @@ async function storedParts(): Promise<readonly string[]> {
   return listed.entries.map(({ key }) => key);
 }
 
-/** Runs two sweeps, the second after the notes have aged enough. */
+/** Runs two sweeps, the second two hours later so that unused file parts are old enough to free. */
 async function collect(laterMs = 0): Promise<void> {
   for (const passedMs of [0, 2 * HOUR_MS]) {
     const { memberId } = member.ready;

@@ -153,7 +153,7 @@ const LIVES: Readonly<Record<string, Life>> = {
   ],
 };
 
-test('TS-120 a bucket goes back to a time, deleted keys too', async () => {
+test('TS-120 a bucket is restored to an earlier time, including deleted keys', async () => {
   const { engine, written } = engineWith(LIVES);
   const report = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
   assert.deepEqual(written, { changed: 'then', deleted: 'then', created: null });
@@ -169,7 +169,7 @@ test('TS-120 a bucket goes back to a time, deleted keys too', async () => {
   });
 });
 
-test('TS-120 incomplete histories are not taken for the state then', async () => {
+test('TS-120 a key with an incomplete history is reported as unknown, not restored', async () => {
   const { engine, written } = engineWith({
     often: [
       [1, 'a'],
@@ -189,7 +189,7 @@ test('TS-120 a dry run gives the same report and writes nothing', async () => {
   assert.deepEqual(written, {});
 });
 
-test('TS-121 chosen keys go back, and one undo restores them all', async () => {
+test('TS-121 selected keys are restored, and one undo reverts them all', async () => {
   const { engine, written } = engineWith(LIVES);
   const only = ['changed', 'deleted', 'created', 'untouched', 'forgotten'];
   const looked = await restorePart(engine, { bucket: 'b', at: 10, dryRun: true, only });
@@ -292,7 +292,7 @@ test('TS-123 versions that only others may have are not guessed', async () => {
   assert.deepEqual([changed.map(({ key }) => key), unknown, written], [['created'], ['changed'], { created: null }]);
 });
 
-test('TS-120 devices that may know the state then are named', async () => {
+test('TS-120 a restore names offline devices that may have the earlier state', async () => {
   const { engine } = engineWith({ k: [[20, 'new']] }, { lwwAt: 1, silent: ['cleo'] });
   const { unknown, away } = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true });
   assert.deepEqual([unknown, away], [['k'], ['cleo']]);

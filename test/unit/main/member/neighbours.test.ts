@@ -116,7 +116,7 @@ test('SC-166 an admitted device joins after showing the words long enough', asyn
   newcomer.stop();
 });
 
-test('SC-166 a person who compares joins once both have said yes', async () => {
+test('SC-166 a device that compares the words joins once both users confirm', async () => {
   const letIn = Promise.withResolvers<PairingEnd>();
   const { newcomer, joined } = newcomerAt(INVITED, {
     pause: () => assert.fail('a person needs no time limit'),

@@ -274,7 +274,7 @@ test('BK-110 records lost with part of a file are reported every time', async ()
   await member.stop();
 });
 
-test('ST-135 what was replaced since is brought back if asked for', async () => {
+test('ST-135 records replaced since archiving are restored only on request', async () => {
   const [dataDir, from] = [join(root, 'changed'), 'store.removed-1'];
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'older');

@@ -67,7 +67,7 @@ class FakeTeam {
   }
 }
 
-test('WN-150 a folder begun in a window is on every device', async () => {
+test('WN-150 a folder created in a window is stored on every device', async () => {
   const team = new FakeTeam();
   team.buckets.push('stock');
   team.settings.set('later', { ...DEFAULT_SETTINGS, n: 2 });
@@ -77,7 +77,7 @@ test('WN-150 a folder begun in a window is on every device', async () => {
   assert.equal((await beginBucket(team.engine, 'later')).n, 2, 'somebody has set it up');
 });
 
-test('WN-151 a team is asked once about incomplete folders', async () => {
+test('WN-151 a team is asked once about folders that are not on every device', async () => {
   const team = new FakeTeam();
   assert.equal(await everywhereOffer(team.engine), null, 'there is nothing yet');
   team.buckets.push('notes', 'stock');
@@ -92,7 +92,7 @@ test('WN-151 a team is asked once about incomplete folders', async () => {
   assert.deepEqual(team.engine.bucketSettings(ASKED_BUCKET), DEFAULT_SETTINGS, 'nothing else follows from it');
 });
 
-test('WN-151 a yes changes the copies of folders, nothing else', async () => {
+test('WN-151 accepting the offer changes only the replication of folders', async () => {
   const team = new FakeTeam();
   team.buckets.push('notes', 'stock', 'log', PARTS_BUCKET);
   team.settings.set('stock', { ...DEFAULT_SETTINGS, n: 2, w: 'one', resolution: 'lww' });
@@ -108,7 +108,7 @@ test('WN-151 a yes changes the copies of folders, nothing else', async () => {
   assert.equal(await everywhereOffer(team.engine), null);
 });
 
-test('WN-151 a yes never makes writes wait for every device', async () => {
+test('WN-151 accepting the offer never makes writes wait for every device', async () => {
   const team = new FakeTeam();
   team.buckets.push('stock', 'log');
   team.settings.set('stock', { ...DEFAULT_SETTINGS, w: 'all', r: 'one' });

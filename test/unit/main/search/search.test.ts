@@ -150,7 +150,7 @@ test('SE-1 every word of a long query must match', async () => {
   });
 });
 
-test('SE-5 names come first, by bucket, page after page', async () => {
+test('SE-5 title matches rank first, and results can be filtered by bucket and paged', async () => {
   await withStore(async ({ put, keys, search }) => {
     for (let at = 0; at < 5; at += 1) await put(`note ${at}`, 'about the lamp');
     await put('Lamp', 'in the hall');

@@ -60,7 +60,7 @@ test('SE-1 queries with umlauts find transliterations', () => {
   assert.deepEqual(termsOf('Mueller'), ['mueller'], 'the index grows by nothing');
 });
 
-test('SE-1 words are found as people see them', () => {
+test('SE-1 invisible characters and marks do not hide a word', () => {
   const seen = [
     ['Achtung', '\u26a0\ufe0fAchtung Strom'],
     ['Milch', '1\ufe0f\u20e3Milch'],

@@ -231,7 +231,7 @@ test('MB-28 a clone sends only gossip', () => {
   assert.ok(kinds.has('gossip-beat'));
 });
 
-test('MB-28 only a boot that overtakes us again proves a clone', () => {
+test('MB-28 a clone is detected only when its boot overtakes this member a second time', () => {
   const node = started(3);
   hears(node, 42 * LIFE + 7, 'later');
   hears(node, 42 * LIFE + 9, 'later');

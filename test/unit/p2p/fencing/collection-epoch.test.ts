@@ -44,7 +44,7 @@ function beatAt(node: Node, nowMs: number): void {
   node.step({ kind: 'wake' }, { nowMs, wallMs: NOW.wallMs });
 }
 
-test('RP-7 a restored store becomes sure once it has no peers', () => {
+test('RP-7 a restored store trusts its epoch once it has no peers', () => {
   const node = restored();
   beatAt(node, 2_000);
   assert.equal(node.core.fencing.epoch.state, 'unsure');
@@ -53,7 +53,7 @@ test('RP-7 a restored store becomes sure once it has no peers', () => {
   assert.equal(node.core.fencing.epoch.state, 'sure');
 });
 
-test('RP-6 a store that is behind stays so without peers', () => {
+test('RP-6 a store that missed a tombstone collection stays stale after its peers leave', () => {
   const node = restored();
   node.core.fencing.epoch.proofs.take([signEpoch(node.core.team, fakeSigner('ada'), 9)]);
   node.core.fencing.epoch.receive('ben', { raised: 9, minEpoch: 9, isSure: true });

@@ -233,7 +233,7 @@ test('a join proof holds for its own transcript only', () => {
   assert.equal(isJoinProof(proof.subarray(1), secret, said), false);
 });
 
-test('SC-11 a team proof holds for its ends and lane only', () => {
+test('SC-11 a team proof is valid only for its own peers and lane', () => {
   const ends = { dialler: 'ada', listener: 'ben' };
   const secret = teamSecret({ id: 'team-1', nonce: new Uint8Array(16) });
   const meet = (dialler: TeamProof, listener: TeamProof): readonly string[] => {
@@ -260,7 +260,7 @@ test('SC-11 a team proof holds for its ends and lane only', () => {
   for (const length of [0, 31, 33, 64]) assert.equal(proof('listener').take(new Uint8Array(length)).state, 'wrong');
 });
 
-test('SC-5 a returning nonce means two runs until one falls silent', () => {
+test('SC-5 an old boot nonce that returns marks a clone until one process falls silent', () => {
   const boots = new BootNonces();
   assert.equal(boots.observe('m', 'a', 0), 'new-run');
   assert.equal(boots.observe('m', 'a', 1), 'same-run');

@@ -114,7 +114,7 @@ test('CQ-3 copies that differ are merged', () => {
   );
 });
 
-test('CQ-3 with r=one this device alone is asked for its partitions', () => {
+test('CQ-3 with r=one, locally owned partitions are listed without querying peers', () => {
   const team = teamWith(3, names(30), { r: 'one' });
   const { outcome, cost } = team.ask('m2', LIST);
   assert.equal(outcome.kind === 'listed' && outcome.entries.length, 30);

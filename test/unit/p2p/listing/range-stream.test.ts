@@ -9,7 +9,7 @@ const rows = (...keys: readonly string[]): readonly Row[] =>
 const page = (isMore: boolean, ...keys: readonly string[]) => ({ rows: rows(...keys), isMore, answersFor: undefined });
 const at = (key: string) => ({ bucket: 'b', key });
 
-test('CQ-1 a stream continues its page, and forgets what is settled', () => {
+test('CQ-1 a stream appends its next page and drops consumed rows', () => {
   const stream = new RangeStream('m', undefined, false);
   assert.ok(stream.take(page(true, 'a', 'c')));
   assert.deepEqual([stream.end, stream.isOpen, stream.state], [at('c'), true, 'heard']);

@@ -91,7 +91,7 @@ const HOSTILE: readonly (readonly [string, string])[] = [
   ['too long', 'ä'.repeat(PERSON_BYTES_MAX / 2 + 1)],
 ];
 
-test('MB-33 a record with an invalid person is never written', () => {
+test('MB-33 a record with an invalid user name is neither written nor read', () => {
   for (const [what, text] of HOSTILE) {
     assert.equal(isPersonName(text), false, what);
     assert.throws(() => decodeRecord(saying(text)), MalformedError, what);
@@ -119,7 +119,7 @@ test('MB-33 real-world names are accepted', () => {
   }
 });
 
-test('MB-33 nothing follows the person, and invalid text is refused', () => {
+test('MB-33 a user name with trailing bytes or invalid text is refused', () => {
   const anna = new ByteWriter().text('Anna').finish();
   assert.throws(() => decodeRecord(withTail(new ByteWriter().raw(anna).u8(0).finish())), MalformedError);
   assert.throws(() => decodeRecord(withTail(Uint8Array.of(2, 0xc3, 0x28))), MalformedError);

@@ -67,7 +67,7 @@ test('RG-31 the first ring changes apply immediately, and rapid ones are batched
   assert.ok(rings() <= CREDIT_MAX + 2 + 60_000 / CREDIT_EVERY_MS, `${rings()} rings`);
 });
 
-test('RG-31 after a rest changes count at once again', () => {
+test('RG-31 after an idle period, ring changes apply immediately again', () => {
   const { node, offer, wait, rings } = quietTeam();
   for (let index = 1; index <= CREDIT_MAX; index += 1) offer(recordOf(node, 'ben', 1 + index));
   for (let index = 0; index < 50; index += 1) offer(recordOf(node, 'ben', 1 + CREDIT_MAX));
@@ -76,7 +76,7 @@ test('RG-31 after a rest changes count at once again', () => {
   assert.equal(rings(), 2 * CREDIT_MAX);
 });
 
-test('RG-31 a change of this member itself counts at once', () => {
+test('RG-31 a change to the local member applies immediately', () => {
   const { node, offer } = quietTeam();
   for (let index = 1; index <= 50; index += 1) offer(recordOf(node, 'ben', 1 + index));
   offer(recordOf(node, 'cleo', 1, 'left'));

@@ -120,7 +120,7 @@ test('MB-10 a long sleep is forgiven once, not at every event', () => {
   assert.equal(detector.liveness('ben', awake.nowMs + 40_000), 'down');
 });
 
-test('QP-10 one request too many is refused, and later taken', () => {
+test('QP-10 a request over the limit is refused, and accepted once a slot is free', () => {
   const node = testNode();
   node.start(NOW);
   node.step({ kind: 'leased', through: 10_000 }, NOW);
@@ -159,7 +159,7 @@ test('MB-10 wall time that ran ahead counts as a sleep', () => {
   assert.equal(detector.liveness('ben', awake.nowMs + 10_001), 'suspect');
 });
 
-test('MB-10 a wall clock that is set back forgives nothing', () => {
+test('MB-10 setting the wall clock back does not excuse a peer’s silence', () => {
   const node = nodeThatAsks();
   const { detector } = node.core.team;
   for (let second = 1; second <= 6; second += 1) {

@@ -112,7 +112,7 @@ test('QP-14 a malformed or unanswerable request releases its reservation', () =>
   assert.equal(node.load().peerRequests, 0);
 });
 
-test('QP-19 a peer that reconnects often is compared with once', () => {
+test('QP-19 a peer that reconnects often triggers only one anti-entropy exchange', () => {
   const node = started({});
   for (let times = 0; times < 100; times += 1)
     node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, NOW);

@@ -154,7 +154,7 @@ test('CV-15 no peer is queried for a merge base that is known or cannot exist', 
   assert.ok(!seen.some(({ kind }) => kind === 'history'));
 });
 
-test('CV-15 a base is not awaited beyond the reader’s time', () => {
+test('CV-15 fetching a merge base does not exceed the read’s timeout', () => {
   const { sim, ask, put } = team();
   const one = put('ada', 'one');
   sim.run(100);

@@ -33,7 +33,7 @@ test('QP-110 a local read contacts no peer and is marked maybe stale', () => {
   assert.deepEqual([textsOf(read), read.kind === 'read' && read.isMaybeStale], [['one'], false]);
 });
 
-test('QP-110 without a value here, the owners are asked', () => {
+test('QP-110 a local read queries the owners if there is no local value', () => {
   const { team, messages } = lab();
   for (const key of ['a', 'b', 'c', 'd', 'e', 'f']) {
     team.put('stock', key, key, 'ben');
@@ -84,7 +84,7 @@ test('QP-111 a local listing names the offline owners that may have more', () =>
   }
 });
 
-test('QP-111 others are asked for a bucket that is incomplete here', () => {
+test('QP-111 a local listing queries peers if the bucket is incomplete locally', () => {
   const { team, messages } = lab();
   team.fill('stock', 5, 'ben');
   const [usual, here] = [false, true].map((isHere) =>

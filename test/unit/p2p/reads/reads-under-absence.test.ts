@@ -123,7 +123,7 @@ test('QP-101 a read with too few owners is marked stale or refused', () => {
   }
 });
 
-test('QP-102 a device restored from a copy shows people its records', () => {
+test('QP-102 a device restored from a copy serves its records as possibly stale', () => {
   const sim = teamOf(3);
   writeAll(sim, 'ada');
   const image = sim.member('cleo').disk.image();
@@ -241,7 +241,7 @@ test('QP-104 a write that only offline devices may have is not reported missing'
   assert.ok(whole?.kind === 'listed' && whole.entries.length === 2 && whole.away === undefined);
 });
 
-test('QP-101 a device that runs is waited for before a refusal', () => {
+test('QP-101 a read waits for online devices before it is refused', () => {
   const sim = teamOf(4, { buckets: [EVERYWHERE] });
   const bucket = EVERYWHERE.name;
   ask(sim, 'ada', [{ kind: 'put', bucket, key: 'old', value: new Uint8Array(1), contentType: 't/x' }]);
@@ -263,7 +263,7 @@ test('QP-101 a device that runs is waited for before a refusal', () => {
     ]);
 });
 
-test('QP-101 a read that runs out of time names those who were still awaited', () => {
+test('QP-101 a read that times out names the members that did not reply', () => {
   const sim = teamOf(5, { buckets: [EVERYWHERE] });
   const bucket = EVERYWHERE.name;
   ask(sim, 'ada', [{ kind: 'put', bucket, key: 'old', value: new Uint8Array(1), contentType: 't/x' }]);
@@ -290,7 +290,7 @@ test('QP-104 with one device offline, no read is marked stale or refused', () =>
   assert.ok(list?.kind === 'listed' && list.away === undefined);
 });
 
-test('QP-105 where one copy is enough, a miss is no refusal', () => {
+test('QP-105 with w = 1, a missing key is reported as missing, not refused', () => {
   const buckets = (['one', 'any', 1] as const).map((w) => ({ name: `w-${w}`, settings: { ...DEFAULT_SETTINGS, w } }));
   const sim = teamOf(3, { buckets });
   for (const { name: bucket } of buckets) {

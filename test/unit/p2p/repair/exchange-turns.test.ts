@@ -85,7 +85,7 @@ test('AE-40 a member waiting for its turn does not repeat other comparisons', (c
   assert.equal(compared, 1);
 });
 
-test('AE-40 a turn that is over does not begin again', () => {
+test('AE-40 an expired anti-entropy turn cannot be extended', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   const turns = new ExchangeTurns(lab.core('ada').kernel, 'ada');
   assert.ok(turns.serve('ben'));
@@ -94,7 +94,7 @@ test('AE-40 a turn that is over does not begin again', () => {
   assert.ok(!turns.isBusy, 'an answer to another question came from the same member');
 });
 
-test('AE-40 new writes keep no turn open', () => {
+test('AE-40 new writes do not extend an anti-entropy turn', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 3, [PARTS_BUCKET]: 3 } });
   const meet = lab.isolate('ben');
   lab.until('each is alone', () => ['ada', 'ben'].every((name) => lab.core(name).team.alivePeers().length === 0));
@@ -109,7 +109,7 @@ test('AE-40 new writes keep no turn open', () => {
   assert.equal(lab.difference(), undefined);
 });
 
-test('AE-40 answers to hints keep no turn of their target open', () => {
+test('AE-40 replies to hints do not extend their sender’s anti-entropy turn', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   const turns = new ExchangeTurns(lab.core('ada').kernel, 'ada');
   assert.ok(turns.serve('ben'));

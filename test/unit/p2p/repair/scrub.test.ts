@@ -95,7 +95,7 @@ test('AE-10 the scrub starts late and slows down for requests', () => {
   assert.ok(asked.length >= 9 && asked.length <= 11, `${asked.length} pages`);
 });
 
-test('AE-10 the scrub’s place is kept, and a restart continues there', () => {
+test('AE-10 the scrub saves its position and resumes there after a restart', () => {
   const { effects } = run(testNode(), 130 * PACE_MS, endless);
   const rows = rowsOf(effects);
   assert.equal(rows.length, 2, 'not with every page');
@@ -135,7 +135,7 @@ test('AE-10 a loss during a pass restarts it', () => {
   assert.deepEqual(again[0]?.from, undefined);
 });
 
-test('AE-12 AE-10 a loss ends the scrub’s rest', () => {
+test('AE-12 AE-10 losing rows ends the pause between scrubs', () => {
   const node = testNode();
   const lost = { steps: 0 };
   const { asked } = run(node, 60 * PACE_MS, () => EMPTY_PAGE, {

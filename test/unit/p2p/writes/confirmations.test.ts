@@ -124,7 +124,7 @@ test('TS-111 confirming an earlier write does not confirm a later one', () => {
   assert.deepEqual(counts(), [0, 1, 1]);
 });
 
-test('TS-2 the bucket’s setting says what is enough, not one request', () => {
+test('TS-2 the bucket’s w, not the request’s, decides when a write is confirmed', () => {
   const { sim, put, counts, crash } = team();
   crash('cleo');
   put('k', { bucket: 'one' });
@@ -209,7 +209,7 @@ test('TS-3 a write that the local disk refused is not tracked', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-7 a placement says who did not answer', () => {
+test('TS-7 a placement lookup names the members that did not reply', () => {
   const { sim, ada, put } = team();
   put('k', { w: 'all' });
   sim.member('cleo').crash();

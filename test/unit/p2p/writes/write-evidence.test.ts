@@ -34,7 +34,7 @@ function writing() {
   };
 }
 
-test('QP-23 an acknowledged write names its copies and who lacks one', () => {
+test('QP-23 an acknowledged write lists its copies and the owners without one', () => {
   const { reply, commit } = writing();
   assert.deepEqual(reply('ben', false), []);
   assert.deepEqual(commit(), []);
@@ -67,7 +67,7 @@ test('QP-23 a refused write names the owners that did not answer', () => {
   );
 });
 
-test('QP-23 a forwarded write names the member that traced why', () => {
+test('QP-23 the trace of a forwarded write names the member that coordinated it', () => {
   const member = trio();
   const { buckets } = member.node.core.team;
   buckets.merge(buckets.next('b', { n: 1 }, 'ada') ?? assert.fail());

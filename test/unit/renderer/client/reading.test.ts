@@ -10,13 +10,13 @@ const NAME = { bucket: 'b', key: 'k' };
 const failing = (code: 'QUORUM_UNREACHABLE' | 'QUARANTINED'): Client =>
   ({ get: () => Promise.reject(new CallError(code, 'm')) }) as unknown as Client;
 
-test('QP-103 only a key that is begun as new opens unread', async () => {
+test('QP-103 without a quorum, only a new key can be opened', async () => {
   assert.equal(await readOrBegin(failing('QUORUM_UNREACHABLE'), NAME, true), NOTHING_READ);
   await assert.rejects(readOrBegin(failing('QUORUM_UNREACHABLE'), NAME, false), { code: 'QUORUM_UNREACHABLE' });
   await assert.rejects(readOrBegin(failing('QUARANTINED'), NAME, true), { code: 'QUARANTINED' });
 });
 
-test('TS-125 a history without a quorum is what can be had', async () => {
+test('TS-125 without a quorum, a history request falls back to one replica', async () => {
   const asked: unknown[] = [];
   const versions = { context: 'c', versions: [], replies: [], partial: { silent: ['m2'], cut: false } };
   const alone = {

@@ -20,7 +20,7 @@ const annaToo: Writer = { memberId: 'member-too', device: 'Workshop', person: 'A
 const nas: Writer = { memberId: 'member-nas', device: 'NAS', person: null };
 const gone: Writer = { memberId: 'member-12345678', device: '', person: null };
 
-test('WN-40 a writer is person and device, or unknown', () => {
+test('WN-40 a writer is shown as person and device, or as an unknown device', () => {
   assert.deepEqual([anna, nas, gone].map(writerText), [
     'Anna Berg on Front desk laptop',
     'NAS',

@@ -187,7 +187,7 @@ test('ST-14 a row alone in its table has one state', () =>
     await store.close();
   }));
 
-test('ST-14 without a table list or space nothing counts as purged', () =>
+test('ST-14 a purge fails without a table list or enough free space', () =>
   withSample(async (sample) => {
     const { store } = await open(sample);
     renameSync(join(sample.dir, 'CURRENT'), join(sample.root, 'CURRENT'));
@@ -212,7 +212,7 @@ test('ST-14 a purge cut off by a close loses nothing', () =>
     await again.store.close();
   }));
 
-test('ST-14 a store is divided at the ends of its tables', () => {
+test('ST-14 a purge splits the key range at table boundaries', () => {
   const MIB = 1024 * 1024;
   const table = (number: number, lastKey: string, size = 10 * MIB) => ({
     number,

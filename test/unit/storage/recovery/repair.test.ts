@@ -132,7 +132,7 @@ test('ST-134 an interrupted repair starts again', async () => {
   await store.close();
 });
 
-test('ST-134 a new store takes its place after a crash', async () => {
+test('ST-134 a rebuilt store is moved into place after a crash', async () => {
   const dir = await filled('swap');
   const whole = `${dir}.whole`;
   cpSync(dir, whole, { recursive: true });
@@ -167,7 +167,7 @@ test('ST-134 a repair that was killed during the swap is still reported', async 
   await store.close();
 });
 
-test('ST-134 a new store that cannot take its place yet is kept', async (context) => {
+test('ST-134 a rebuilt store is kept if it cannot be moved into place yet', async (context) => {
   const dir = await filled('refused');
   rmSync(join(dir, 'CURRENT'));
   const { renameSync: rename } = fs;

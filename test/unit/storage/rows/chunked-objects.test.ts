@@ -254,7 +254,7 @@ test('ST-130 a torn log shows the last whole batch', async () => {
   await store.close();
 });
 
-test('ST-132 a store is of version 1 until it has parts', async () => {
+test('ST-132 a store keeps schema version 1 until it has chunked objects', async () => {
   const dir = await freshDir();
   const version = async (): Promise<string | undefined> => {
     const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);

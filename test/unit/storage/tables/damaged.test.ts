@@ -64,7 +64,7 @@ describe('ST-12 a store with a damaged table', () => {
     }
   });
 
-  it('goes on without badly damaged blocks and names their keys', () => {
+  it('continues without badly damaged blocks and names their keys', () => {
     const variants = layout.data.slice(0, 4).flatMap((handle) =>
       places(handle, 4).map((at): Variant => [
         [

@@ -71,7 +71,7 @@ describe('a check of a table', () => {
     }
   });
 
-  it('leaves nothing to find where it hollowed out parts', () => {
+  it('finds no damage after the damaged parts are blanked', () => {
     const { bytes } = sample;
     const { data, index } = layoutOf(bytes);
     const [, second] = data;

@@ -49,7 +49,7 @@ test('WN-155 no offline device is named while others have all saved changes', as
   assert.deepEqual(await look('ann', 9_000), []);
 });
 
-test('WN-155 each folder has its own answer', async () => {
+test('WN-155 offline devices are looked up separately for each folder', async () => {
   const { world, away, look } = setUp();
   world.answer = { keys: [], maybeStale: true };
   await look('ann', 0);

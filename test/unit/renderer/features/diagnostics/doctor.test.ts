@@ -166,7 +166,7 @@ function opened(dial: (address: string) => Promise<DialResult>) {
   return { doctor, asked };
 }
 
-test('DR-9 an address is tried once at a time', async () => {
+test('DR-9 an address is not dialled twice concurrently', async () => {
   const { doctor, asked } = opened(() => Promise.resolve(dialled('reached')));
   try {
     await new Promise((resolve) => setImmediate(resolve));

@@ -465,7 +465,7 @@ test('LV-5 a reopened text continues its pending save', async (context) => {
   assert.deepEqual([api.values(), next.dirty], [[`${TEXT}ab`], false]);
 });
 
-test('LV-5 a text that cannot be read again is still saved', async (context) => {
+test('LV-5 a pending edit is saved even if reopening its key fails', async (context) => {
   const { entry, api, after, again } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -481,7 +481,7 @@ test('LV-5 a text that cannot be read again is still saved', async (context) => 
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('LV-5 a text that was opened again under a conflict is still saved', async (context) => {
+test('LV-5 a pending edit is saved even if its key reopens in conflict', async (context) => {
   const { entry, api, drafts, after, again } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];

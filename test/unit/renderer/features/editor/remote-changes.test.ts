@@ -15,7 +15,7 @@ async function decide({ entry, theirs, holdWrites }: Awaited<ReturnType<typeof o
   await settle();
 }
 
-test('LV-4 a decision holds for what is typed while it is saved', async (context) => {
+test('LV-4 "Keep mine" also covers text typed during the save', async (context) => {
   const opened = await open(context);
   const { entry, api, after } = opened;
   await decide(opened);

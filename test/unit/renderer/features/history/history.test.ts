@@ -300,7 +300,7 @@ test('TS-5 an empty history says why', () => {
   );
 });
 
-test('TS-9 undeleting brings the newest version with a value', () => {
+test('TS-9 undeleting picks the newest version with a value', () => {
   assert.equal(lastValue([sibling('a:3', null), ...OLD])?.dot, 'ada:2');
   assert.equal(lastValue([sibling('a:3', null)]), null);
 });

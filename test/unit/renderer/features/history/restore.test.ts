@@ -303,7 +303,7 @@ function api() {
   };
 }
 
-test('TS-122 a folder goes back in steps and returns by undo', async () => {
+test('TS-122 a folder restore can be previewed, run and undone', async () => {
   const calls = api();
   const back = new FolderRestore(calls, 'b', null);
   back.time = 'soon';
@@ -322,7 +322,7 @@ test('TS-122 a folder goes back in steps and returns by undo', async () => {
   assert.deepEqual([back.phase, calls.undone.length, back.left], ['undone', 60, ['k002']]);
 });
 
-test('TS-121 the undo is offered until nothing is left of it', async () => {
+test('TS-121 a restore is offered for undo until it is fully undone', async () => {
   const wentBack = new Restores();
   const [first, second] = [new FolderRestore(api(), 'b', KEYS), new FolderRestore(api(), 'c', ['k000'])];
   for (const back of [first, second]) {

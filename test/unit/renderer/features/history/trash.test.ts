@@ -131,7 +131,7 @@ test('TS-126 undelete names devices that may have a newer version', async () => 
   assert.equal(last.said[0]?.words, 'Brought k back');
 });
 
-test('TS-9 a key without history says why it is lost', async () => {
+test('TS-9 undeleting a key without history explains why it fails', async () => {
   const { trash, fake } = await setUp([row('k', true)], [sibling('ada:2', null)]);
   await trash.undelete('k');
   assert.match(trash.refusal?.words ?? '', /^No earlier version is left\. .*nowhere any more.*last 10 versions/);
@@ -159,7 +159,7 @@ test('TS-8 a failed list says why and can be repeated', async () => {
   assert.deepEqual([trash.error, listed(trash)], [null, ['k']]);
 });
 
-test('TS-10 the number of conflicts claims no more than was seen', () => {
+test('TS-10 an incomplete conflict count is shown with a plus sign', () => {
   const page = (count: number, rest = {}) => ({
     conflicts: Array.from({ length: count }, (_, at) => ({ bucket: 'b', ...row(`k${at}`, false) })),
     ...rest,

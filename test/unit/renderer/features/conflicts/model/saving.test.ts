@@ -95,7 +95,7 @@ test('without a quorum, a save is stored locally and reported as such', async ()
   assert.deepEqual(api.values(), ['M']);
 });
 
-test('keeping all writes the others first, under free names', async () => {
+test('"keep all" first saves the other versions under unused names', async () => {
   const api = two();
   api.others.set('k (bo)', [sibling('x:1', 'taken')]);
   const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });

@@ -110,7 +110,7 @@ test('TB-8 a newer edit supersedes a failed one', async () => {
   table.close();
 });
 
-test('TB-8 a bulk change takes over an unsaved cell', async () => {
+test('TB-8 a bulk edit supersedes an unsaved cell', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   for (const isStillFull of [false, true]) {
     const { table, mark, editing, api, values, shown } = await openTable({

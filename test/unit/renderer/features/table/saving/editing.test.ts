@@ -134,7 +134,7 @@ test('TB-6 a new column moves neither the active cell nor its input', async () =
   }
 });
 
-test('TB-6 a visible column stays when its names repeat', async () => {
+test('TB-6 a visible column stays when its values come to equal the record names', async () => {
   const { table, mark } = await openTable('{"place":"B12","count":1}');
   table.showSaved([rowOf({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   assert.equal(table.columns[mark.column]?.name, 'place');
