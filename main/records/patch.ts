@@ -65,7 +65,10 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   } catch (error) {
     if (!(error instanceof Error && error.message === WRITE_ID_REUSED)) throw error;
     // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
-    return { ...result, write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1 } };
+    return {
+      ...result,
+      write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1, hereOnly: false },
+    };
   }
 }
 
