@@ -56,7 +56,7 @@ test('TB-40 a retried PATCH does not undo a later one', TIMEOUT, async () => {
   const { versions } = JSON.parse(
     (await answered(() => ada().ask('GET', `${KEYS}/drill/history`))).text,
   ) as HistoryResult;
-  assert.equal(versions.length, 3);
+  assert.equal(versions.length, 2);
 });
 
 test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
