@@ -162,7 +162,12 @@ async function bundle({ entries, folder, outDir, format, packages }: Bundle): Pr
         input,
         external: [...EXTERNAL],
         // No subfolders, because chunks locate `dist/renderer` relative to themselves.
-        output: { format, entryFileNames: `[name].${ending}`, chunkFileNames: `[name]-[hash].${ending}` },
+        output: {
+          format,
+          comments: { jsdoc: false },
+          entryFileNames: `[name].${ending}`,
+          chunkFileNames: `[name]-[hash].${ending}`,
+        },
       },
     },
   });
