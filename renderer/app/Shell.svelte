@@ -3,11 +3,7 @@
   import { getApp } from '../context/app.svelte.ts';
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
-  import DoctorDrawer from '../features/diagnostics/DoctorDrawer.svelte';
   import Later from '../ui/Lazy.svelte';
-  import InvitationsDrawer from '../features/team/InvitationsDrawer.svelte';
-  import InviteDialog from '../features/team/InviteDialog.svelte';
-  import RejoinDialog from '../features/team/RejoinDialog.svelte';
   import FileDrop from '../features/files/FileDrop.svelte';
   import MoveProgress from '../features/folders/MoveProgress.svelte';
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
@@ -42,6 +38,10 @@
   const importing = () => import('../features/transfer/ImportDialog.svelte');
   const help = () => import('./help/HelpDialog.svelte');
   const guide = () => import('./help/GuideDrawer.svelte');
+  const invite = () => import('../features/team/InviteDialog.svelte');
+  const invitations = () => import('../features/team/InvitationsDrawer.svelte');
+  const rejoin = () => import('../features/team/RejoinDialog.svelte');
+  const doctor = () => import('../features/diagnostics/DoctorDrawer.svelte');
   const goingBack = () => import('../features/history/GoBackDialog.svelte');
   const sheet = () => import('../features/transfer/SheetDialog.svelte');
 </script>
@@ -78,13 +78,21 @@
     {#snippet children(GuideDrawer)}<GuideDrawer />{/snippet}
   </Later>
 {:else if app.overlays.open === 'invite'}
-  <InviteDialog />
+  <Later load={invite}>
+    {#snippet children(InviteDialog)}<InviteDialog />{/snippet}
+  </Later>
 {:else if app.overlays.open === 'invitations'}
-  <InvitationsDrawer />
+  <Later load={invitations}>
+    {#snippet children(InvitationsDrawer)}<InvitationsDrawer />{/snippet}
+  </Later>
 {:else if app.overlays.open === 'rejoin'}
-  <RejoinDialog />
+  <Later load={rejoin}>
+    {#snippet children(RejoinDialog)}<RejoinDialog />{/snippet}
+  </Later>
 {:else if app.overlays.open === 'doctor'}
-  <DoctorDrawer />
+  <Later load={doctor}>
+    {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}
+  </Later>
 {:else if app.overlays.open === 'export'}
   <Later load={exporting}>
     {#snippet children(ExportDialog)}<ExportDialog />{/snippet}

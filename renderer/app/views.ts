@@ -8,7 +8,6 @@ import Users from '@lucide/svelte/icons/users';
 import type { Component } from 'svelte';
 import type { App } from '../context/app.svelte.ts';
 import type { MenuEntry, Route, Screen } from '../context/screens.ts';
-import TeamView from '../features/team/TeamView.svelte';
 import type { Chunk } from '../ui/lazy-import.ts';
 import KeysView from './KeysView.svelte';
 
@@ -45,7 +44,7 @@ export const VIEWS: Views = {
   },
   conflicts: { ...view(() => import('../features/conflicts/ConflictsView.svelte')), icon: GitMerge },
   activity: { ...view(() => import('../features/diagnostics/ActivityView.svelte')), icon: RotateCcwClock },
-  team: { ...view(() => ({ default: TeamView })), icon: Users },
+  team: { ...view(() => import('../features/team/TeamView.svelte')), icon: Users },
   trash: {
     ...view(
       () => import('../features/history/TrashView.svelte'),

@@ -5,7 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';
-  import DoctorDrawer from '../diagnostics/DoctorDrawer.svelte';
+  import Later from '../../ui/Lazy.svelte';
   import AskedNeighbour from './AskedNeighbour.svelte';
   import NeighbourTeams from './NeighbourTeams.svelte';
   import { personPlace, type PersonPlace } from './person-place.ts';
@@ -16,6 +16,7 @@
 
   let { banners }: { banners: Snippet } = $props();
   const app = getApp();
+  const doctor = () => import('../diagnostics/DoctorDrawer.svelte');
   const welcome = new Welcome(app);
   const neighbours = new Neighbours(app.client);
   onDestroy(() => neighbours.close());
@@ -85,7 +86,11 @@
     </Button>
   </p>
 </WelcomePage>
-{#if app.overlays.open === 'doctor'}<DoctorDrawer />{/if}
+{#if app.overlays.open === 'doctor'}
+  <Later load={doctor}>
+    {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}
+  </Later>
+{/if}
 
 <style>
   .text,
