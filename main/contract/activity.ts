@@ -34,7 +34,7 @@ export type ActivityEntry = ActivityFact & {
 };
 
 export interface ActivityPage {
-  /** When the log began (ISO 8601). Changes each time the member starts. */
+  /** When the member started (ISO 8601). Entries may be older. Revisions are comparable only while this is equal. */
   readonly since: string;
   /** Pass as `after` to get only newer entries. */
   readonly latest: number;

@@ -4,6 +4,7 @@ import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../contract/index.ts';
 import type { ActivityLog } from '../status/activity.ts';
+import { ActivityFile } from '../status/activity-file.ts';
 import type { TeamCredentials, Log, Parts, Profile } from '../engine/engine.ts';
 import { Leaving } from './leaving.ts';
 import type { StartOptions } from '../device/options.ts';
@@ -32,6 +33,7 @@ export interface LifecycleInit {
 export class TeamLifecycle {
   readonly #init: LifecycleInit;
   readonly #leaving: Leaving;
+  readonly #activityFile: ActivityFile;
   readonly #handlers = new Set<() => void>();
   #session: TeamSession | undefined;
   #status: string | undefined;
@@ -41,6 +43,7 @@ export class TeamLifecycle {
 
   constructor(init: LifecycleInit) {
     this.#init = init;
+    this.#activityFile = new ActivityFile(init.options.dataDir, init.activity, init.log);
     this.#leaving = new Leaving({
       seat: init.seat,
       log: init.log,
@@ -87,7 +90,7 @@ export class TeamLifecycle {
 
   async start(charter: TeamCredentials): Promise<void> {
     const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
-    activity.reset();
+    await this.#activityFile.open(charter.team.id);
     const session = await startSession({
       ...rest,
       charter,
@@ -141,6 +144,7 @@ export class TeamLifecycle {
     await this.#leaving.settled();
     await this.#renewing;
     await this.#session?.stop();
+    await this.#activityFile.close();
   }
 
   /**

@@ -1,6 +1,6 @@
 /**
- * A bounded in-memory log of events since startup. It is fed by the engine's notices (writes) and trace (members,
- * repairs, hints, transfers).
+ * A bounded log of recent events. It is fed by the engine's notices (writes) and trace (members, repairs, hints,
+ * transfers), and saved by `activity-file.ts`.
  *
  * Writes have their own buffer, so that a burst of them cannot evict other events. Similar events that are close in
  * time share one entry with a count. Every write passes through here, so adding an event takes constant time.
@@ -112,14 +112,27 @@ export class ActivityLog {
     this.#sinceMs = wallMs();
   }
 
-  /** Clears the log when the team changes. */
-  reset(): void {
+  /** Increases whenever an entry is added or updated. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /**
+   * Starts the log of a team session.
+   * @param saved Entries of earlier sessions, newest first. New events never join them.
+   */
+  reset(saved: readonly ActivityEntry[] = []): void {
     this.#writes.clear();
     this.#events.clear();
     this.#statuses.clear();
     this.#offline.clear();
     this.#hasBegun = false;
     this.#sinceMs = this.#wallMs();
+    for (const { id, revision, since, at, count, ...fact } of saved.toReversed()) {
+      const recent = 'bucket' in fact ? this.#writes : this.#events;
+      recent.keep({ id, name: '', sinceMs: Date.parse(since), fact, revision, atMs: Date.parse(at), count });
+      this.#revision = Math.max(this.#revision, id, revision);
+    }
   }
 
   /** Records the members' initial statuses, so that only later changes are logged. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The number of recent automatic merges, with a link to the activity screen. */
+  /** The number of automatic merges since the member started, with a link to the activity screen. */
   import { onDestroy } from 'svelte';
   import { countAutoMerged } from '../diagnostics/activity-lines.ts';
   import { ActivityScreen } from '../diagnostics/activity.svelte.ts';
@@ -14,7 +14,7 @@
     onReconnect: (handler) => app.onReconnect(handler),
   });
   onDestroy(() => lately.close());
-  const count = $derived(countAutoMerged(lately.entries ?? []));
+  const count = $derived(countAutoMerged((lately.entries ?? []).filter(({ at }) => at >= (lately.since ?? ''))));
 </script>
 
 {#if count > 0}

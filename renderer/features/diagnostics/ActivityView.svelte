@@ -82,11 +82,7 @@
   <header>
     <div class="words">
       <h1>{t('changes')}</h1>
-      <p>
-        {screen.since === null
-          ? t('activityIntro')
-          : t('activityIntroSince', { time: formatTimestampInline(screen.since, app.clock.nowMs) })}
-      </p>
+      <p>{t('activityIntro')}</p>
     </div>
     <Button
       variant="ghost"

@@ -20,7 +20,7 @@ export class ActivityScreen {
   #latest = 0;
   /** Newest first, or `null` until the first response. */
   entries = $state.raw<readonly ActivityEntry[] | null>(null);
-  /** When the log starts, in ISO 8601. */
+  /** When the member started, in ISO 8601. */
   since = $state<string | null>(null);
   /** The error from the last refresh, or `null`. */
   error = $state<string | null>(null);

@@ -7,9 +7,7 @@ export default {
     thisDevice: 'dieses Gerät',
 
     changes: 'Änderungen',
-    activityIntro: 'Was dieses Gerät gesehen hat. Ältere Änderungen stehen im Verlauf jeder Notiz.',
-    activityIntroSince:
-      'Was dieses Gerät seit seinem Start gesehen hat ({ $time }). Ältere Änderungen stehen im Verlauf jeder Notiz.',
+    activityIntro: 'Was dieses Gerät zuletzt gesehen hat. Ältere Änderungen stehen im Verlauf jeder Notiz.',
     export: 'Exportieren',
     exportAction: 'Änderungen exportieren',
     exportHint: 'Alle bekannten Ereignisse als Textdatei, eines pro Zeile',

@@ -5,9 +5,7 @@ export const t = translator('diagnostics', {
   thisDevice: 'this device',
 
   changes: 'Changes',
-  activityIntro: 'What this device has seen. Older changes are in the history of each note.',
-  activityIntroSince:
-    'What this device has seen since it started: { $time }. Older changes are in the history of each note.',
+  activityIntro: 'What this device has seen lately. Older changes are in the history of each note.',
   export: 'Export',
   exportAction: 'Export the changes',
   exportHint: 'All that is known, as a text file with a line each',
