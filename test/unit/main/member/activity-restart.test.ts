@@ -17,7 +17,7 @@ test('AC-6 a restarted member lists the writes from before', async (t) => {
     });
   const first = await start('--create-team', 'Shed', '--partitions', '8');
   await first.dispatch
-    .call('put', { bucket: 'Notes', key: 'Saw', value: 'sharp', contentType: 'text/plain' })
+    .call('put', { bucket: 'Notes', key: 'Saw', value: 'sharp', encoding: 'utf8', contentType: 'text/plain' })
     .finally(() => first.stop());
   const second = await start();
   const { entries } = await second.dispatch.call('activity', {}).finally(() => second.stop());
