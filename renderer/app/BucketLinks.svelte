@@ -2,6 +2,7 @@
   import { Folder } from '@lucide/svelte';
   import { visible } from '../../main/shared/visible.ts';
   import { getApp } from '../context/app.svelte.ts';
+  import { dropInto } from '../features/folders/dragging.ts';
   import { folderActions } from '../features/folders/folder-actions.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import KeyMenu, { type MenuItem } from '../features/folders/KeyMenu.svelte';
@@ -40,6 +41,7 @@
         current={bucket === open}
         quiet
         testid="bucket"
+        {@attach dropInto(app.moves, { bucket, key: '' })}
       >
         {#snippet icon()}<Folder />{/snippet}
       </NavLink>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { HTMLLiAttributes } from 'svelte/elements';
 
-  interface Props {
+  interface Props extends HTMLLiAttributes {
     href: string;
     label: string;
     current: boolean;
@@ -14,10 +15,10 @@
     quiet?: boolean;
     testid?: string;
   }
-  let { href, label, current, icon, count = '', countUnit = '', quiet = false, testid }: Props = $props();
+  let { href, label, current, icon, count = '', countUnit = '', quiet = false, testid, ...rest }: Props = $props();
 </script>
 
-<li>
+<li {...rest}>
   <a {href} class={{ quiet }} aria-current={current ? 'page' : undefined} title={label} data-testid={testid}>
     <span class="icon" aria-hidden="true">{@render icon()}</span>
     <span class="label">{label}</span>

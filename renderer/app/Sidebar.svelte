@@ -7,6 +7,7 @@
   import { hrefOf } from '../context/router.svelte.ts';
   import { MENU, SCREENS } from '../context/screens.ts';
   import BucketLinks from './BucketLinks.svelte';
+  import FavouriteLinks from './FavouriteLinks.svelte';
   import Leaf from '../ui/Leaf.svelte';
   import NavLink from './NavLink.svelte';
   import StatusFooter from './StatusFooter.svelte';
@@ -46,6 +47,8 @@
       </NavLink>
     {/each}
   </ul>
+
+  <FavouriteLinks />
 
   <div class="section">
     <h2>{t('folders')}</h2>

@@ -4,6 +4,7 @@ import type { App } from '../context/app.svelte.ts';
 import { UnfinishedUploads } from '../features/files/unfinished-uploads.ts';
 import { MergePresence, setMergePresence } from '../features/conflicts/merge-presence.svelte.ts';
 import { Everywhere, setEverywhere } from '../features/folders/everywhere.svelte.ts';
+import { Favourites, setFavourites } from '../features/folders/favourites.svelte.ts';
 import { OfflineDevices, setOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
 import { UnsavedDrafts, setUnsavedDrafts } from '../features/editor/unsaved-drafts.svelte.ts';
 import { Uploads, setUploads } from '../features/files/uploads.svelte.ts';
@@ -16,6 +17,7 @@ import { FirstSync, setFirstSync } from '../features/team/first-sync.svelte.ts';
 export class Features {
   readonly mergingNow: MergePresence;
   readonly everywhere: Everywhere;
+  readonly favourites: Favourites;
   readonly offlineDevices: OfflineDevices;
   readonly leftDrafts: UnsavedDrafts;
   readonly pairingHost: PairingHost;
@@ -29,6 +31,7 @@ export class Features {
     const { client } = app;
     this.mergingNow = new MergePresence(client);
     this.everywhere = new Everywhere(client);
+    this.favourites = new Favourites(client, window.localStorage);
     this.offlineDevices = new OfflineDevices(client);
     this.leftDrafts = new UnsavedDrafts(client);
     this.pairingHost = new PairingHost(client);
@@ -48,6 +51,8 @@ export class Features {
       if (app.status?.team) this.leftDrafts.check(app.status.team.teamId, performance.now());
       if (!app.isPhone) void this.everywhere.check(app.members);
     });
+    app.onRefreshed('all', () => void this.favourites.load(app.status?.team?.teamId ?? ''));
+    app.onEvent((event) => this.favourites.onEvent(event));
     // A phone cannot pair new devices.
     app.onRefreshed('all', () => void (app.isPhone || this.pairingHost.refresh()));
     app.onEvent(({ type }) => void (type === 'door' && this.pairingHost.refresh()));
@@ -57,6 +62,7 @@ export class Features {
   provide(): void {
     setMergePresence(this.mergingNow);
     setEverywhere(this.everywhere);
+    setFavourites(this.favourites);
     setOfflineDevices(this.offlineDevices);
     setUnsavedDrafts(this.leftDrafts);
     setUploads(this.uploads);

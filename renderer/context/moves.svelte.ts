@@ -8,6 +8,7 @@ import { eachLimit } from '../../main/shared/each-limit.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
 import { CONCURRENCY, relinkMoved, type MovedAttachments, type Moved } from './relink-moved.ts';
 import { copyRecord, moveRecord } from './move-record.ts';
+import { nameIn } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 
@@ -133,6 +134,11 @@ export class Moves {
       [this.progress, this.#moving] = [null, null];
       void this.#app.refreshBuckets();
     }
+  }
+
+  async moveInto(items: readonly Movable[], folder: KeyName): Promise<void> {
+    for (const item of items)
+      if (!(await this.move(item, nameIn(folder, item)))) this.#announce('error', this.error ?? '');
   }
 
   /** Leaves the dialog open if it has since been opened for another item. */

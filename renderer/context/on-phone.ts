@@ -23,6 +23,9 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'merge-key',
   'rename',
   'move',
+  'delete-chosen',
+  'choose-all',
+  'favourite',
   'folder-above',
   'copies',
   'save',
@@ -45,5 +48,5 @@ export function isScreenOnPhone(screen: Screen): boolean {
 }
 
 export function isCommandOnPhone({ id, kind }: { readonly id: string; readonly kind: string }): boolean {
-  return kind === 'key' || id.startsWith('bucket:') || COMMANDS.has(id);
+  return kind === 'key' || /^(bucket|favourite):/.test(id) || COMMANDS.has(id);
 }

@@ -13,6 +13,7 @@
     Trash2,
   } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
+  import type { Snippet } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions, type FolderAction } from './folder-actions.ts';
@@ -21,8 +22,10 @@
 
   interface Props {
     bucket: string;
+    /** Menu items of the open view, shown first. */
+    children?: Snippet;
   }
-  let { bucket }: Props = $props();
+  let { bucket, children }: Props = $props();
   const app = getApp();
   const uploads = getUploads();
   const ICONS: Readonly<Record<FolderAction['id'], typeof History>> = {
@@ -52,6 +55,10 @@
       strategy="fixed"
       data-testid="bucket-menu-items"
     >
+      {#if children !== undefined}
+        {@render children()}
+        <DropdownMenu.Separator class="menu-line" />
+      {/if}
       <DropdownMenu.Item class="menu-item" data-testid="open-add-files" onSelect={() => uploads.choose()}>
         <FilePlus2 size={16} aria-hidden="true" />{t('addFiles')}
       </DropdownMenu.Item>
@@ -107,6 +114,8 @@
   :global(.menu) {
     z-index: 30;
     min-width: 14rem;
+    max-height: var(--bits-floating-available-height);
+    overflow-y: auto;
     padding: var(--space-1);
     border: 1px solid var(--line);
     border-radius: var(--radius-l);

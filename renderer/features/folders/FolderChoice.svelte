@@ -9,8 +9,10 @@
 
   interface Props {
     bucket: string;
+    /** The open subfolder. */
+    path?: string;
   }
-  let { bucket }: Props = $props();
+  let { bucket, path = '' }: Props = $props();
   const app = getApp();
 </script>
 
@@ -22,7 +24,7 @@
     data-testid="folder-choice"
   >
     {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>
-        {visible(name)}
+        {visible(name === bucket && path !== '' ? `${name}/${path}` : name)}
       </option>{/each}
   </select>
 </label>
@@ -43,12 +45,18 @@
   @media (max-width: 52rem) {
     label {
       display: block;
-      flex: 1;
+      flex: 1 1 14rem;
       min-width: 0;
     }
     label + :global(h2) {
       position: absolute;
       clip-path: inset(50%);
+    }
+  }
+  /* A phone's header wraps, so a preferred width would push the buttons to a second line. */
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    label {
+      flex-basis: 0;
     }
   }
 </style>

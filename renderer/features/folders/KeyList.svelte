@@ -17,6 +17,10 @@
   import CopiesPopover from '../copies/CopiesPopover.svelte';
   import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
   import KeyRows from './KeyRows.svelte';
+  import SelectionBar from './SelectionBar.svelte';
+  import { getFavourites } from './favourites.svelte.ts';
+  import { ListCommands } from './list-commands.svelte.ts';
+  import { ListSelection } from './list-selection.svelte.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { t } from './messages.ts';
 
@@ -32,6 +36,9 @@
   const uploads = getUploads();
   const browser = untrack(() => new BucketBrowser(app, bucket));
   onDestroy(() => browser.close());
+  const selection = new ListSelection(browser);
+  const favourites = getFavourites();
+  const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion, favourites }));
   const lines = untrack(() => new RowSummaries(app.client, bucket));
   onDestroy(() => lines.close());
   const copies = untrack(
@@ -42,6 +49,7 @@
       ),
   );
   onDestroy(() => copies.close());
+  let section = $state<HTMLElement>();
   let searchField = $state<HTMLInputElement>();
   /** The key whose copies popover is open. */
   let copiesOf = $state<string | null>(null);
@@ -52,8 +60,23 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (!isForScreen(app, event)) return;
-    if (act(event)) event.preventDefault();
+    if (choose(event) || (isForScreen(app, event) && act(event))) event.preventDefault();
+  }
+
+  /** Handles the keys that choose several entries. Returns true if the key was handled. */
+  function choose(event: KeyboardEvent): boolean {
+    const target = event.target instanceof Element ? event.target : null;
+    const isInList = section?.contains(target) === true || (target === document.body && openKey === undefined);
+    if (!isInList || event.defaultPrevented || event.altKey || app.layers.wasCovered(event)) return false;
+    if (target?.matches('input, select') === true) return false;
+    const hasModifier = event.ctrlKey || event.metaKey;
+    const by = STEPS[event.key];
+    if (hasModifier && event.key.toLowerCase() === 'a') void selection.chooseAll();
+    else if (event.shiftKey && by !== undefined) selection.extendTo(browser.selectedIndex + by);
+    else if (event.key === ' ' && target?.closest('button, a') === null) selection.toggle(browser.selectedIndex);
+    else if (event.key === 'Escape' && selection.isActive) selection.clear();
+    else return false;
+    return true;
   }
 
   /** `null` if nothing or a folder is selected. */
@@ -73,10 +96,10 @@
     else if (event.key === 'd') app.router.go({ screen: 'trash', bucket });
     else if (event.key === 'c' && selectedKey !== null) copiesOf = selectedKey;
     else if (event.key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
-    else if (event.key === 'F2' && openKey === undefined) move();
+    else if (event.key === 'F2' && openKey === undefined) commands.move();
     else if (event.key === 'Backspace' && browser.folder !== '') browser.leave();
     else if (event.key === 'Enter' && selected !== null && !elsewhere) open(selected);
-    else if (event.key === 'Delete' && selectedKey !== null) deletion.ask({ bucket, key: selectedKey });
+    else if (event.key === 'Delete' && commands.items.length > 0) commands.delete();
     else return false;
     return true;
   }
@@ -84,26 +107,42 @@
   const menu = $derived.by((): readonly MenuItem[] => {
     const { selected } = browser;
     if (selected === null) return [];
-    const opening = { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) };
-    const renaming = { id: 'rename', label: t('menuMove'), key: 'F2', run: move };
-    if (isFolder(selected)) return [opening, renaming];
-    const name = { bucket, key: selected.key };
-    return [
-      opening,
-      renaming,
-      { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(name) },
-      { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = name.key) },
-      { id: 'delete', label: t('menuDelete'), key: 'Del', run: () => deletion.ask(name) },
+    const isOne = commands.items.length === 1;
+    const note = isOne ? commands.notes[0] : undefined;
+    const items: readonly (MenuItem | false | undefined)[] = [
+      isOne && { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) },
+      { id: 'rename', label: t(isOne ? 'menuMove' : 'menuMoveMany'), key: 'F2', run: () => commands.move() },
+      commands.areOnlyNotes && {
+        id: 'favourite',
+        label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
+        run: () => commands.toggleFavourite(),
+      },
+      note && { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(note) },
+      note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
+      !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
+      { id: 'delete', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
     ];
+    return items.filter((item) => item !== false && item !== undefined);
   });
+
+  function beginChoosing(): void {
+    selection.togglesOnClick = true;
+    selection.toggle(browser.selectedIndex);
+  }
 
   function pick(target: Element): boolean {
     const row = target.closest<HTMLElement>('[role=option]');
     const index = browser.entries.findIndex(
       (entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key'],
     );
-    if (index >= 0) browser.select(index);
-    return index >= 0;
+    const entry = browser.entries[index];
+    if (entry === undefined) return false;
+    if (!selection.has(entry)) {
+      if (selection.togglesOnClick) selection.toggle(index);
+      else selection.clear();
+    }
+    browser.select(index);
+    return true;
   }
 
   /** Copies an absolute link, which works in any note. */
@@ -118,15 +157,10 @@
 
   /** Files dropped anywhere in the window go to the open folder. */
   $effect(() => uploads.setDropTarget({ bucket, folder: browser.folder }));
-  function move(): void {
-    const { selected } = browser;
-    if (selected !== null)
-      app.moves.openDialog({
-        bucket,
-        key: isFolder(selected) ? selected.path : selected.key,
-        isFolder: isFolder(selected),
-      });
-  }
+  $effect(() => {
+    void browser.folder;
+    untrack(() => selection.clear());
+  });
 
   /** Load the remaining rows after the first page, so that an open record's request is not delayed by them. */
   $effect(() => {
@@ -152,8 +186,22 @@
         id: 'move',
         label: t('commandMove'),
         detail: t('commandGroup'),
-        can: () => browser.selected !== null,
-        run: move,
+        can: () => commands.items.length > 0,
+        run: () => commands.move(),
+      },
+      {
+        id: 'delete-chosen',
+        label: t('commandDelete'),
+        detail: t('commandGroup'),
+        can: () => commands.items.length > 0 && (selection.isActive || selectedKey !== openKey),
+        run: () => commands.delete(),
+      },
+      {
+        id: 'choose-all',
+        label: t('chooseAll'),
+        detail: t('commandGroup'),
+        can: () => browser.entries.length > 0,
+        run: () => void selection.chooseAll(),
       },
       {
         id: 'folder-above',
@@ -168,11 +216,17 @@
 
 <svelte:window {onkeydown} />
 
-<section class="key-list" aria-label={t('notesIn', { folder: visible(bucket) })} data-testid="key-list">
-  <KeyListHeader {browser} {folder} bind:searchField />
+<section
+  bind:this={section}
+  class="key-list"
+  aria-label={t('notesIn', { folder: visible(bucket) })}
+  data-testid="key-list"
+>
+  <KeyListHeader {browser} {selection} {folder} bind:searchField />
   <KeyMenu items={menu} onPick={pick}>
-    <KeyRows {browser} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
+    <KeyRows {browser} {selection} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
   </KeyMenu>
+  {#if selection.isActive}<SelectionBar {selection} {commands} />{/if}
   {#if copiesOf !== null}
     {@const key = copiesOf}
     <CopiesPopover

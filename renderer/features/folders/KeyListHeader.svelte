@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { ChevronLeft, Plus } from '@lucide/svelte';
+  import { ChevronLeft, CircleCheck, Plus } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
   import IconButton from '../../ui/IconButton.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import SearchField from '../../ui/SearchField.svelte';
@@ -11,16 +12,20 @@
   import PhotoButton from '../files/PhotoButton.svelte';
   import BucketMenu from './BucketMenu.svelte';
   import FolderChoice from './FolderChoice.svelte';
+  import { dropInto } from './dragging.ts';
+  import type { ListSelection } from './list-selection.svelte.ts';
+  import { parentOf } from '../../client/key-tree.ts';
   import ViewSwitch from './ViewSwitch.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
     browser: BucketBrowser;
+    selection: ListSelection;
     folder: FolderView;
     searchField: HTMLInputElement | undefined;
   }
-  let { browser, folder, searchField = $bindable() }: Props = $props();
+  let { browser, selection, folder, searchField = $bindable() }: Props = $props();
   const app = getApp();
   const uploads = getUploads();
 
@@ -37,11 +42,16 @@
 <header>
   <div class="top">
     {#if browser.folder !== ''}
-      <IconButton label={t('parentFolder')} data-testid="folder-up" onclick={() => browser.leave()}>
+      <IconButton
+        label={t('parentFolder')}
+        data-testid="folder-up"
+        onclick={() => browser.leave()}
+        {@attach dropInto(app.moves, { bucket: browser.bucket, key: parentOf(browser.folder) })}
+      >
         <ChevronLeft />
       </IconButton>
     {/if}
-    <FolderChoice bucket={browser.bucket} />
+    <FolderChoice bucket={browser.bucket} path={browser.folder} />
     <h2>
       {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
           /{visible(browser.folder)}
@@ -63,7 +73,15 @@
       <Plus />
     </IconButton>
     <ViewSwitch {folder} />
-    <BucketMenu bucket={browser.bucket} />
+    <BucketMenu bucket={browser.bucket}>
+      <DropdownMenu.Item
+        class="menu-item"
+        data-testid="choose-several"
+        onSelect={() => (selection.togglesOnClick = true)}
+      >
+        <CircleCheck size={16} aria-hidden="true" />{t('chooseSeveral')}
+      </DropdownMenu.Item>
+    </BucketMenu>
   </div>
   <div class="search">
     <SearchField

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ChevronRight, GitMerge, MapPin } from '@lucide/svelte';
+  import { ChevronRight, Circle, CircleCheck, GitMerge, MapPin } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { formatSize } from '../../ui/size.ts';
@@ -12,6 +12,7 @@
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import type { ListCopies } from '../copies/list-copies.svelte.ts';
   import type { RowSummaries } from './row-summaries.svelte.ts';
+  import { dropInto } from './dragging.ts';
   import CopiesMark from './CopiesMark.svelte';
   import ThingIcon from './KindIcon.svelte';
   import { t } from './messages.ts';
@@ -20,14 +21,18 @@
     entry: ListEntry;
     browser: BucketBrowser;
     id: string;
+    /** The list's cursor is on this row. */
     selected: boolean;
+    /** `undefined` unless the user is choosing several rows. */
+    chosen: boolean | undefined;
     open: boolean;
-    onOpen: () => void;
+    onclick: (event: MouseEvent) => void;
+    ondragstart: (event: DragEvent) => void;
     onCopies: () => void;
     copies: ListCopies;
     lines: RowSummaries;
   }
-  let { entry, browser, id, selected, open, onOpen, onCopies, copies, lines }: Props = $props();
+  let { entry, browser, id, selected, chosen, open, onclick, ondragstart, onCopies, copies, lines }: Props = $props();
 
   const app = getApp();
   const folder = $derived(isFolder(entry) ? entry : null);
@@ -70,17 +75,25 @@
 <!-- svelte-ignore a11y_click_events_have_key_events -->
 <div
   {id}
-  class={['row', { selected, open }]}
+  class={['row', { selected, chosen, open }]}
   role="option"
   tabindex="-1"
-  aria-selected={selected}
+  aria-selected={chosen ?? selected}
   aria-current={open ? 'true' : undefined}
   data-testid={row === null ? 'folder-row' : 'key-row'}
   data-key={folder?.path ?? row?.key}
   onpointerdown={readAhead}
-  onclick={onOpen}
+  {onclick}
+  draggable={!app.isPhone}
+  {ondragstart}
+  {@attach folder && dropInto(app.moves, { bucket: browser.bucket, key: folder.path })}
 >
-  <span class="icon" title={kindLabel}><ThingIcon thing={kind} /><span class="visually-hidden">{kindLabel}</span></span>
+  <span class="icon" title={kindLabel}>
+    {#if chosen === undefined || (!chosen && folder !== null)}<ThingIcon thing={kind} />{:else if chosen}<CircleCheck
+        size={16}
+        aria-hidden="true"
+      />{:else}<Circle size={16} aria-hidden="true" />{/if}<span class="visually-hidden">{kindLabel}</span>
+  </span>
   <span class="name">{visible(name)}</span>
   {#if inConflict}
     <span class="conflict" title={t('conflictTitle')} data-testid="conflict-dot">
@@ -130,12 +143,15 @@
     padding: var(--space-2);
     border-radius: var(--radius-m);
     cursor: pointer;
+    user-select: none;
   }
   .row:hover {
     background: var(--surface-hover);
   }
   .open,
-  .open:hover {
+  .open:hover,
+  .chosen,
+  .chosen:hover {
     background: var(--surface-selected);
   }
   .selected {
@@ -144,6 +160,9 @@
   .icon {
     display: grid;
     color: var(--text-muted);
+  }
+  .chosen .icon {
+    color: var(--accent);
   }
   .name {
     overflow: hidden;

@@ -9,6 +9,9 @@
   import { idOf, isFolder, type ListEntry } from '../../client/key-tree.ts';
   import type { ListCopies } from '../copies/list-copies.svelte.ts';
   import type { RowSummaries } from './row-summaries.svelte.ts';
+  import { startDrag } from './dragging.ts';
+  import { movableOf } from './list-commands.svelte.ts';
+  import type { ListSelection } from './list-selection.svelte.ts';
   import KeyListItem from './KeyListItem.svelte';
   import RemoveFolder from './RemoveFolder.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
@@ -16,13 +19,14 @@
 
   interface Props {
     browser: BucketBrowser;
+    selection: ListSelection;
     openKey: string | undefined;
     onOpen: (entry: ListEntry) => void;
     onCopies: (key: string) => void;
     copies: ListCopies;
     lines: RowSummaries;
   }
-  let { browser, openKey, onOpen, onCopies, copies, lines }: Props = $props();
+  let { browser, selection, openKey, onOpen, onCopies, copies, lines }: Props = $props();
 
   const app = getApp();
   const NEAR_END_PX = 400;
@@ -33,6 +37,24 @@
     if (list === undefined) return;
     const left = list.getScrollSize() - list.getScrollOffset() - list.getViewportSize();
     if (left < NEAR_END_PX) void browser.loadMore();
+  }
+
+  function click(event: MouseEvent, entry: ListEntry, index: number): void {
+    if (event.shiftKey) selection.extendTo(index);
+    else if (event.ctrlKey || event.metaKey || selection.togglesOnClick) selection.add(index);
+    else {
+      selection.clear();
+      browser.select(index);
+      onOpen(entry);
+    }
+  }
+
+  function drag(event: DragEvent, entry: ListEntry): void {
+    const entries = selection.has(entry) ? selection.entries : [entry];
+    startDrag(
+      event,
+      entries.map((one) => movableOf(browser.bucket, one)),
+    );
   }
 
   /** Keep the selection in view, and load more rows if they do not fill the list. */
@@ -49,6 +71,7 @@
     class="rows"
     role="listbox"
     tabindex="0"
+    aria-multiselectable="true"
     aria-label={t('notes')}
     aria-activedescendant={browser.selected === null ? undefined : `entry-${browser.selectedIndex}`}
     data-testid="key-rows"
@@ -63,10 +86,9 @@
           id={`entry-${index}`}
           selected={index === browser.selectedIndex}
           open={!isFolder(entry) && entry.key === openKey}
-          onOpen={() => {
-            browser.select(index);
-            onOpen(entry);
-          }}
+          chosen={selection.isActive ? selection.has(entry) : undefined}
+          onclick={(event) => click(event, entry, index)}
+          ondragstart={(event) => drag(event, entry)}
           onCopies={() => {
             browser.select(index);
             if (!isFolder(entry)) onCopies(entry.key);

@@ -140,13 +140,22 @@ export class BucketBrowser {
 
   /** Loads all rows and selects the last. Gives up if the list reloads or the selection changes meanwhile. */
   async selectLast(): Promise<void> {
+    if (await this.#readWhileUnchanged()) this.select(this.entries.length - 1);
+  }
+
+  /** Loads all rows. Returns false if a page fails, or if the list reloads or the selection changes meanwhile. */
+  async readAll(): Promise<boolean> {
+    return (await this.#readWhileUnchanged()) && this.next === undefined;
+  }
+
+  async #readWhileUnchanged(): Promise<boolean> {
     const before = this.selectedId;
     const load = this.#load;
     while (this.next !== undefined && this.error === null) {
       await this.loadMore();
-      if (load !== this.#load || before !== this.selectedId || this.#isReloading) return;
+      if (load !== this.#load || before !== this.selectedId || this.#isReloading) return false;
     }
-    this.select(this.entries.length - 1);
+    return true;
   }
 
   /** Reloads after a membership change, because missing rows may have become reachable. */

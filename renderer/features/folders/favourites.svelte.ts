@@ -1,0 +1,95 @@
+/** The notes that the user marked as favourites on this device. */
+import { createContext } from 'svelte';
+import type { Api, ApiEvent, KeyName } from '../../../main/contract/index.ts';
+import { isSameKey } from '../../../main/shared/same-key.ts';
+import { isChange } from '../../client/client.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
+
+type FavouritesApi = Pick<Api, 'keys'>;
+type FavouritesStorage = Pick<Storage, 'getItem' | 'setItem'>;
+
+export class Favourites {
+  readonly #api: FavouritesApi;
+  readonly #storage: FavouritesStorage;
+  #team = '';
+  #stored = $state.raw<readonly KeyName[]>([]);
+  /** Deleted favourites stay stored, so that they reappear when they are restored. */
+  #deleted = $state.raw<readonly KeyName[]>([]);
+
+  readonly all = $derived(this.#stored.filter((name) => !includes(this.#deleted, name)));
+
+  constructor(api: FavouritesApi, storage: FavouritesStorage) {
+    [this.#api, this.#storage] = [api, storage];
+  }
+
+  /** Loads a team's favourites and checks that they still exist. */
+  load(team: string): Promise<void> {
+    this.#team = team;
+    this.#stored = this.#read();
+    return this.#check();
+  }
+
+  has(name: KeyName): boolean {
+    return includes(this.all, name);
+  }
+
+  set(names: readonly KeyName[], isFavourite: boolean): void {
+    const others = this.#read().filter((name) => !includes(names, name));
+    this.#deleted = this.#deleted.filter((name) => !includes(names, name));
+    this.#write(isFavourite ? [...others, ...names.map(({ bucket, key }) => ({ bucket, key }))] : others);
+  }
+
+  onEvent(event: ApiEvent): void {
+    if (isChange(event) && includes(event.type === 'put' ? this.#deleted : this.#stored, event)) void this.#check();
+  }
+
+  readonly #check = oneAtATime(async () => {
+    for (const name of this.#stored) {
+      const isThere = await this.#exists(name).catch(() => undefined);
+      if (isThere === undefined) continue;
+      const others = this.#deleted.filter((one) => !isSameKey(one, name));
+      this.#deleted = isThere ? others : [...others, name];
+    }
+  });
+
+  /** A key that only offline devices may hold counts as existing. */
+  async #exists({ bucket, key }: KeyName): Promise<boolean> {
+    // A key sorts first among the keys it is a prefix of.
+    const { keys, partial = [] } = await this.#api.keys({ bucket, prefix: key, limit: 1, here: true });
+    return keys[0]?.key === key || partial.length > 0;
+  }
+
+  get #storageKey(): string {
+    return `ringleaf.favourites:${this.#team}`;
+  }
+
+  /** Reads the storage each time, because another window may have changed it. */
+  #read(): readonly KeyName[] {
+    try {
+      const stored: unknown = JSON.parse(this.#storage.getItem(this.#storageKey) ?? '[]');
+      return Array.isArray(stored) ? stored.filter(isKeyName) : [];
+    } catch {
+      return [];
+    }
+  }
+
+  #write(names: readonly KeyName[]): void {
+    this.#stored = names;
+    try {
+      this.#storage.setItem(this.#storageKey, JSON.stringify(names));
+    } catch {
+      // If the storage is full, the change lasts until the next load.
+    }
+  }
+}
+
+function includes(names: readonly KeyName[], name: KeyName): boolean {
+  return names.some((one) => isSameKey(one, name));
+}
+
+function isKeyName(one: unknown): one is KeyName {
+  if (typeof one !== 'object' || one === null) return false;
+  return 'bucket' in one && typeof one.bucket === 'string' && 'key' in one && typeof one.key === 'string';
+}
+
+export const [getFavourites, setFavourites] = createContext<Favourites>();

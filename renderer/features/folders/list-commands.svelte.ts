@@ -1,0 +1,51 @@
+/** The actions on a list's chosen entries, or else on the entry at its cursor. */
+import { isFolder, type ListEntry } from '../../client/key-tree.ts';
+import type { App } from '../../context/app.svelte.ts';
+import type { Movable } from '../../context/movable.ts';
+import type { Deletion } from '../history/deletion.svelte.ts';
+import type { Favourites } from './favourites.svelte.ts';
+import type { ListSelection } from './list-selection.svelte.ts';
+
+interface ListPorts {
+  readonly app: Pick<App, 'moves'>;
+  readonly bucket: string;
+  readonly selection: ListSelection;
+  readonly deletion: Deletion;
+  readonly favourites: Favourites;
+}
+
+export function movableOf(bucket: string, entry: ListEntry): Movable {
+  return { bucket, key: isFolder(entry) ? entry.path : entry.key, isFolder: isFolder(entry) };
+}
+
+export class ListCommands {
+  readonly #ports: ListPorts;
+
+  readonly items = $derived.by(() => {
+    const { bucket, selection } = this.#ports;
+    return selection.targets.map((entry) => movableOf(bucket, entry));
+  });
+  /** The items without the folders. */
+  readonly notes = $derived(this.items.flatMap(({ bucket, key, isFolder }) => (isFolder ? [] : [{ bucket, key }])));
+  readonly areOnlyNotes = $derived(this.items.length > 0 && this.notes.length === this.items.length);
+  readonly areFavourites = $derived.by(() => this.notes.every((name) => this.#ports.favourites.has(name)));
+
+  constructor(ports: ListPorts) {
+    this.#ports = ports;
+  }
+
+  move(): void {
+    const [first] = this.items;
+    if (first === undefined) return;
+    const keys = this.notes.map(({ key }) => key);
+    this.#ports.app.moves.openDialog(keys.length > 1 ? { ...first, isFolder: false, keys } : first);
+  }
+
+  delete(): void {
+    this.#ports.deletion.askAll(this.notes);
+  }
+
+  toggleFavourite(): void {
+    this.#ports.favourites.set(this.notes, !this.areFavourites);
+  }
+}

@@ -1,0 +1,95 @@
+/** Tests tidying up in the list: choosing several entries, dragging, deleting, duplicating, sorting and favourites. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { soon } from '../cluster/member-harness.ts';
+import { writeToAll } from '../cluster/team-steps.ts';
+import { TIMEOUT } from '../patience.ts';
+import { assertUsable, close, runCommand } from './browser.ts';
+import { setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const stage = setStage(1);
+
+async function write(bucket: string, keys: readonly string[]): Promise<void> {
+  for (const key of keys)
+    await writeToAll(stage.member(), `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`, {
+      body: `Text of ${key}`,
+      headers: { 'content-type': 'text/markdown' },
+    });
+}
+
+function holds(bucket: string, keys: readonly string[]): Promise<void> {
+  return soon(async () => {
+    const page = (await stage.member().ask('GET', `/v1/buckets/${bucket}/keys`)).json();
+    assert.deepEqual(
+      page.keys.map(({ key }: { key: string }) => key),
+      keys,
+    );
+  });
+}
+
+const row = (page: Page, key: string) => page.locator(`[role=option][data-key="${key}"]`);
+
+function shows(page: Page, selector: string, keys: readonly string[]): Promise<void> {
+  const rows = page.getByTestId('key-rows').locator(selector);
+  return soon(async () =>
+    assert.deepEqual(await rows.evaluateAll((all) => all.map((one) => one.getAttribute('data-key'))), keys),
+  );
+}
+
+test('WN-240 WN-241 chosen notes are dragged into a folder, and a folder to the sidebar', TIMEOUT, async () => {
+  await write('desk', ['a', 'b', 'c', 'd', 'old/x']);
+  await write('shelf', ['y']);
+  const opened = await stage.open('#/keys/desk');
+  const { page } = opened;
+  await row(page, 'a').click({ modifiers: ['Control'] });
+  await page.keyboard.press('Control+a');
+  await shows(page, '[aria-selected=true]', ['old/', 'a', 'b', 'c', 'd']);
+  await page.keyboard.press('Escape');
+  await row(page, 'c').click({ modifiers: ['Shift'] });
+  await row(page, 'b').click({ modifiers: ['Control'] });
+  await shows(page, '[aria-selected=true]', ['a', 'c']);
+  await screenshotThemes(page, 'tidying-chosen');
+  await assertUsable(page, 'a list with chosen notes');
+  await row(page, 'c').dragTo(row(page, 'old/'));
+  await holds('desk', ['b', 'd', 'old/a', 'old/c', 'old/x']);
+  await page.getByTestId('selection-bar').waitFor({ state: 'detached' });
+  await row(page, 'old/').dragTo(page.getByTestId('bucket').filter({ hasText: 'shelf' }));
+  await holds('shelf', ['old/a', 'old/c', 'old/x', 'y']);
+  await close(opened);
+});
+
+test('WN-242 a favourite stays in the sidebar after a reload', TIMEOUT, async () => {
+  await write('liked', ['plan', 'rota']);
+  const opened = await stage.open('#/keys/liked');
+  const { page } = opened;
+  const favourites = page.getByTestId('favourite');
+  await row(page, 'plan').click({ button: 'right' });
+  assert.equal(await page.getByRole('heading', { name: 'Favourites' }).count(), 0);
+  await page.getByTestId('menu-favourite').click();
+  await favourites.waitFor();
+  await page.reload();
+  await favourites.click();
+  await page.getByTestId('title').filter({ hasText: 'plan' }).waitFor();
+  await screenshotThemes(page, 'tidying-favourites');
+  await assertUsable(page, 'the sidebar with a favourite');
+  await runCommand(page, 'Remove from favourites');
+  await favourites.waitFor({ state: 'detached' });
+  await close(opened);
+});
+
+test('WN-243 a folder keeps its name at 200 %', TIMEOUT, async () => {
+  await write('Workshop', ['saw']);
+  const opened = await stage.open('#/keys/Workshop');
+  const { page } = opened;
+  await page.setViewportSize({ width: 640, height: 400 });
+  for (const view of ['show-table', 'show-list']) {
+    await page.getByTestId(view).waitFor();
+    const width = (await page.getByTestId('folder-choice').boundingBox())?.width ?? 0;
+    assert.ok(width >= 180, `${width} px`);
+    await screenshotThemes(page, `tidying-zoom-${view}`);
+    await page.getByTestId(view).click();
+  }
+  await close(opened);
+});
