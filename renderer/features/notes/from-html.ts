@@ -5,7 +5,7 @@
 import { Parser } from 'htmlparser2';
 import { formulaText, lowered, raised } from './pasted-formulas.ts';
 import { PictureCollector, withoutMarks, type PastedPicture } from './pasted-pictures.ts';
-import { newTable } from './table-text.ts';
+import { newTable } from '../text/table-text.ts';
 
 interface Node {
   readonly name: string;

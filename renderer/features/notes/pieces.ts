@@ -8,7 +8,7 @@ import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd, MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
-import { cellAt, readTable, type Align } from './table-text.ts';
+import { cellAt, readTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 
 export type Tag =

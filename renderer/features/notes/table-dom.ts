@@ -18,7 +18,7 @@ import {
   setCell,
   withCells,
   type Table,
-} from './table-text.ts';
+} from '../text/table-text.ts';
 import { t } from './messages.ts';
 
 interface Place {

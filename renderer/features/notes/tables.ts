@@ -15,7 +15,7 @@ import type { Tree } from '@lezer/common';
 import type { DrawParts } from './draw.ts';
 import { TableDom } from './table-dom.ts';
 import { setRemoteMarks } from './remote-marks.ts';
-import { readTable, type Table } from './table-text.ts';
+import { readTable, type Table } from '../text/table-text.ts';
 
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;

@@ -13,7 +13,7 @@ import {
   setCell,
   withCells,
   type Table,
-} from '../../../../../renderer/features/notes/table-text.ts';
+} from '../../../../../renderer/features/text/table-text.ts';
 import { apply, changesOf, type Splice } from '../../../../../main/shared/merge/changes.ts';
 
 const PLAIN = '| Item | Count |\n| --- | ---: |\n| Lamp | 12 |\n| Cable |  |';
