@@ -1,5 +1,7 @@
 /** Extracts links and pictures from the syntax tree of a note: their targets and the range of their visible text. */
 import type { SyntaxNode } from '@lezer/common';
+import { decoded } from './entities.ts';
+import { definedAddress } from './markdown-definitions.ts';
 import type { WrittenTarget } from './targets.ts';
 
 /** The parsed text. The editor's state fits this shape. */
@@ -36,12 +38,22 @@ export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
   }
   const isBare = name === 'URL' && !['Link', 'Image', 'Autolink', 'LinkReference'].includes(node.parent?.name ?? '');
   if (isBare) return { kind: 'address', target: text(node), from, to, textFrom: from, textTo: to };
-  const url = name === 'Link' || name === 'Autolink' ? addressIn(node) : null;
-  if (url === null) return null;
-  if (name === 'Autolink') return { kind: 'address', target: text(url), from, to, textFrom: url.from, textTo: url.to };
+  const url = name === 'Autolink' ? addressIn(node) : null;
+  if (url !== null) return { kind: 'address', target: text(url), from, to, textFrom: url.from, textTo: url.to };
+  const target = name === 'Link' ? targetOf({ doc }, node) : null;
+  if (target === null) return null;
   const [opening, closing] = node.getChildren('LinkMark');
   if (opening === undefined || closing === undefined) return null;
-  return { kind: 'address', target: bare(text(url)), from, to, textFrom: opening.to, textTo: closing.from };
+  return { kind: 'address', target, from, to, textFrom: opening.to, textTo: closing.from };
+}
+
+/** The address in the parentheses of a link or picture, or else in its definition. */
+function targetOf({ doc }: Source, node: SyntaxNode): string | null {
+  const url = addressIn(node);
+  if (url !== null) return bare(doc.sliceString(url.from, url.to));
+  const hasParentheses = node.getChildren('LinkMark').length > 2;
+  const defined = hasParentheses ? '' : definedAddress(doc, node);
+  return defined === undefined ? null : bare(defined);
 }
 
 /** The URL node of a link or picture. It skips URLs in the label, as in `[www.example.org](plan.pdf)`. */
@@ -67,20 +79,13 @@ export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | nul
       ? null
       : { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words: '' };
   }
-  const url = name === 'Image' ? addressIn(node) : null;
+  const target = name === 'Image' ? targetOf({ doc }, node) : null;
   const [opening, closing] = node.getChildren('LinkMark');
-  if (url === null || opening === undefined || closing === undefined) return null;
-  return {
-    kind: 'address',
-    target: bare(doc.sliceString(url.from, url.to)),
-    from,
-    to,
-    words: doc.sliceString(opening.to, closing.from),
-  };
+  if (target === null || opening === undefined || closing === undefined) return null;
+  return { kind: 'address', target, from, to, words: doc.sliceString(opening.to, closing.from) };
 }
 
-/** Removes angle brackets and backslash escapes from a link destination. */
+/** Removes angle brackets from a link destination, and decodes its escapes and entities. */
 function bare(url: string): string {
-  const inner = url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url;
-  return inner.replace(/\\([!-/:-@[-`{-~])/g, '$1');
+  return decoded(url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url);
 }

@@ -3,6 +3,7 @@
  * formatted view, the source view, printing and the link index all use it.
  */
 import { GFM, type InlineContext, type Line, type MarkdownConfig } from '@lezer/markdown';
+import { definedLabels, isDefined } from './markdown-definitions.ts';
 
 const [EXCLAMATION, OPENING, CLOSING, HASH, EQUALS, CARET] = ['!', '[', ']', '#', '=', '^'].map((sign) =>
   sign.charCodeAt(0),
@@ -60,7 +61,12 @@ function matchEnd(context: InlineContext, pattern: RegExp, from: number): number
 }
 
 /** Defines a node without children. Its text starts with `sign` and matches the sticky `pattern`. */
-function token(name: string, sign: number | undefined, pattern: RegExp): MarkdownConfig {
+function token(
+  name: string,
+  sign: number | undefined,
+  pattern: RegExp,
+  accepts = (_text: string) => true,
+): MarkdownConfig {
   return {
     defineNodes: [name],
     parseInline: [
@@ -69,7 +75,7 @@ function token(name: string, sign: number | undefined, pattern: RegExp): Markdow
         before: 'Link',
         parse(context, next, from) {
           const to = next === sign ? matchEnd(context, pattern, from) : -1;
-          return to < 0 ? -1 : context.addElement(context.elt(name, from, to));
+          return to >= 0 && accepts(context.slice(from, to)) ? context.addElement(context.elt(name, from, to)) : -1;
         },
       },
     ],
@@ -82,8 +88,10 @@ const tags = token('Tag', HASH, /(?<!\S)#\p{N}*[\p{L}_/-][\p{L}\p{M}\p{N}_/-]*/u
 /** `^id` at the end of a block, which `[[note#^id]]` links to. */
 const blockIds = token('BlockId', CARET, /(?<!\S)\^[a-z\d-]+(?=[ \t]*$)/iy);
 
-/** `[^label]`, unless it is the text of an inline link. */
-const footnoteReferences = token('FootnoteReference', OPENING, /\[\^[^\s[\]]{1,100}\](?!\()/y);
+/** `[^label]`, if the note has that footnote and no address follows. */
+const footnoteReferences = token('FootnoteReference', OPENING, /\[\^[^\s[\]]{1,100}\](?!\()/y, (text) =>
+  isDefined(text.slice(1, -1)),
+);
 
 /** Later blocks of a footnote are indented by this many columns. */
 const FOOTNOTE_INDENT = 4;
@@ -145,9 +153,22 @@ const highlights: MarkdownConfig = {
   ],
 };
 
-export const MARKDOWN_EXTENSIONS = [GFM, noteLinks, tags, blockIds, footnoteReferences, footnotes, highlights];
+export const MARKDOWN_EXTENSIONS = [
+  GFM,
+  definedLabels,
+  noteLinks,
+  tags,
+  blockIds,
+  footnoteReferences,
+  footnotes,
+  highlights,
+];
 
-/** The end offset of the front matter, or 0 if there is none. The Markdown parser would read it as a heading. */
+/**
+ * The end offset of the front matter, or 0 if there is none. The Markdown parser would read it as a heading. Text
+ * between two rules is front matter only if it is empty or has a `name:` line.
+ */
 export function frontMatterEnd(text: string): number {
-  return /^---[ \t]*\n(?:.*\n){0,100}?---[ \t]*(?:\n|$)/.exec(text)?.[0].length ?? 0;
+  const [all = '', inner = ''] = /^---[ \t]*\n((?:.*\n){0,100}?)---[ \t]*(?:\n|$)/.exec(text) ?? [];
+  return inner.trim() === '' || /:(?:\s|$)/.test(inner) ? all.length : 0;
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { TreeFragment } from '@lezer/common';
 import { parser } from '@lezer/markdown';
 import { MARKDOWN_EXTENSIONS } from '../../../../../main/shared/links/markdown.ts';
 
@@ -43,4 +44,21 @@ test('NT-40 the backslash before the bar of a link is not part of its target', (
   const table = '| a |\n| - |\n| [[Tools\\|saw]] ![[b.png\\|100]] |';
   assert.deepEqual(found('NoteLinkTarget', table), ['Tools', 'b.png']);
   assert.deepEqual(found('NoteLinkWords', table), ['saw', '100']);
+});
+
+test('NT-41 brackets are a link or a footnote only if the note defines their label', () => {
+  assert.deepEqual(found('Link', '[a] [b][] [c][B] [d][e] [sic]\n\n> [ b ]: b.md'), ['[b][]', '[c][B]']);
+  assert.deepEqual(found('Link', '[see [sic] here](a.md)'), ['[see [sic] here](a.md)']);
+  assert.deepEqual(found('FootnoteReference', '[^abc] [x][^1]\n\n[^1]: One'), ['[^1]']);
+});
+
+test('NT-41 an incremental parse follows a definition that comes or goes', () => {
+  const body = 'A long paragraph with [plan] in it, which the parser can reuse.\n\n'.repeat(20);
+  let [text, tree] = [body, markdown.parse(body)];
+  for (const tail of ['[plan]: a.md', '[plan]: b.md', '[plant]: b.md']) {
+    const change = { fromA: body.length, toA: text.length, fromB: body.length, toB: body.length + tail.length };
+    text = body + tail;
+    tree = markdown.parse(text, TreeFragment.applyChanges(TreeFragment.addTree(tree), [change]));
+    assert.equal(String(tree).match(/\bLink\(/g)?.length ?? 0, tail.startsWith('[plan]') ? 20 : 0, tail);
+  }
 });
