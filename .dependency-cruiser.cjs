@@ -25,6 +25,7 @@ const LAYERS = {
     ['engine'],
     ['device'],
     ['files', 'search', 'team'],
+    ['links'],
     ['records'],
     ['history'],
     ['backup', 'sheets', 'status'],

@@ -5,6 +5,7 @@ import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
 import type { Call } from '../engine/call.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
+import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
@@ -15,6 +16,7 @@ import { TEAM_CALLS, type TeamHost } from '../team/calls.ts';
 export type CallHost = BackupHost &
   DeviceHost &
   FilesHost &
+  LinksHost &
   RecordsHost &
   SearchHost &
   SheetsHost &
@@ -26,6 +28,7 @@ const DECLARED = {
   ...HISTORY_CALLS,
   ...FILE_CALLS,
   ...SEARCH_CALLS,
+  ...LINK_CALLS,
   ...BACKUP_CALLS,
   ...SHEET_CALLS,
   ...TEAM_CALLS,

@@ -7,6 +7,7 @@ import type { DeviceCalls } from './device.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
+import type { LinkCalls } from './links.ts';
 import type { CopyInfo, MergingKey, RecordCalls } from './records.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
@@ -21,6 +22,7 @@ export type * from './device.ts';
 export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
+export type * from './links.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
 export type * from './search.ts';
@@ -37,6 +39,7 @@ export type Calls = RecordCalls &
   HistoryCalls &
   FileCalls &
   SearchCalls &
+  LinkCalls &
   BackupCalls &
   SheetCalls &
   TeamCalls &

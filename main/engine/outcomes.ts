@@ -198,7 +198,8 @@ export function toConflictPage({ entries, next, partial }: ConflictsOutcome): Co
   };
 }
 
-function toKeyRow({ key, live, siblings, contentType, size, writtenBy, writtenAt }: IndexEntry): KeyRow {
+export function toKeyRow(entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'isFile'>>): KeyRow {
+  const { key, live, siblings, contentType, size, writtenBy, writtenAt } = entry;
   const file = fileFactsOf(contentType);
   return {
     key,

@@ -13,6 +13,7 @@ import { Files } from '../files/files.ts';
 import { OpenedParts } from '../files/opened-parts.ts';
 import { Parts as FileParts } from '../files/parts.ts';
 import { UnreplicatedFiles } from '../files/unreplicated-files.ts';
+import { Links } from '../links/links.ts';
 import { openSearch, type Search } from '../search/search.ts';
 import type {
   TeamCredentials,
@@ -40,6 +41,7 @@ export interface TeamSession extends TeamServices {
   readonly online: Promise<void>;
   addresses(): readonly string[];
   readonly search: Pick<Search, 'find'>;
+  readonly links: Links;
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly files: Files;
   invite(expiresInMs: number): Promise<NewInvite>;
@@ -182,6 +184,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     lettingIn,
     invites,
     search,
+    links: new Links({ engine, search }),
     merging,
     files,
     online: network?.online ?? Promise.resolve(),

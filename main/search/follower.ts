@@ -232,7 +232,8 @@ export class Follower {
       const stored = object === undefined ? undefined : storedKey(ref, object, this.#init.showsLatest(bucket));
       if (object !== undefined && stored === undefined) return undefined;
       const values = (stored?.values ?? []).map(({ value, contentType }) => ({ bytes: value, contentType }));
-      return { bucket, key, partition, leaf, hash: stored?.hash, values };
+      const writtenAt = Math.max(0, ...(stored?.values ?? []).map((value) => value.writtenAt));
+      return { bucket, key, partition, leaf, hash: stored?.hash, values, writtenAt };
     } catch (error) {
       if (error instanceof CorruptRecordError) return undefined;
       throw error;

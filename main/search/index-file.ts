@@ -7,6 +7,8 @@
  *     words    the words of a key's name and texts, by row id
  *     names    the words of its name only, so that words common in texts do not slow name matching
  *
+ * `link-tables.ts` adds tables for links and tags.
+ *
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
  */
@@ -15,12 +17,13 @@ import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
 import { LeafSums, unpacked } from './leaf-sums.ts';
+import { LINK_TABLES, LinkTables } from './link-tables.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
 import { findIn, passagesOf } from './texts.ts';
 import { termsOf } from './words.ts';
 
 /** Increase this when the tables or the tokenization change. */
-const VERSION = 7;
+const VERSION = 8;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -41,11 +44,12 @@ const PLACE_DIGITS = 24;
 const WORDS = `content='', contentless_delete=1, detail=none, prefix='1 2 3 4', tokenize="unicode61 remove_diacritics 0 categories 'L* N* M* Co'"`;
 
 const TABLES = `
-  CREATE TABLE keys(id INTEGER PRIMARY KEY, partition INTEGER NOT NULL, leaf INTEGER NOT NULL, bucket TEXT NOT NULL, key TEXT NOT NULL, hash BLOB NOT NULL, length INTEGER NOT NULL);
+  CREATE TABLE keys(id INTEGER PRIMARY KEY, partition INTEGER NOT NULL, leaf INTEGER NOT NULL, bucket TEXT NOT NULL, key TEXT NOT NULL, hash BLOB NOT NULL, length INTEGER NOT NULL, title INTEGER, written_at INTEGER, is_file INTEGER NOT NULL);
   CREATE INDEX by_leaf ON keys(partition, leaf);
   CREATE TABLE leaves(partition INTEGER PRIMARY KEY, sums BLOB NOT NULL);
   CREATE VIRTUAL TABLE words USING fts5(text, ${WORDS});
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
+  ${LINK_TABLES}
   PRAGMA user_version = ${VERSION};`;
 
 interface KeyRow {
@@ -61,7 +65,7 @@ interface FoundRow extends KeyName {
   readonly length: number;
 }
 
-type Bound = readonly (string | number | Uint8Array)[];
+type Bound = readonly (string | number | Uint8Array | null)[];
 
 export function openIndex(file: string): IndexCalls {
   const database = open(file);
@@ -88,12 +92,14 @@ export function openIndex(file: string): IndexCalls {
       all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
     write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
   });
+  const links = new LinkTables({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = (partition: number, { id, leaf, hash }: KeyRow): void => {
     run('DELETE FROM words WHERE rowid = ?', id);
     run('DELETE FROM names WHERE rowid = ?', id);
     run('DELETE FROM keys WHERE id = ?', id);
+    links.forget(id);
     sums.fold(partition, leaf, hash);
   };
   const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
@@ -105,7 +111,8 @@ export function openIndex(file: string): IndexCalls {
         last,
       ).map((row) => [idOf(row), row]),
     );
-  const replace = ({ partition, leaf, bucket, key, hash, values }: Document): void => {
+  const replace = (document: Document): void => {
+    const { partition, leaf, bucket, key, hash, values } = document;
     for (const row of all<KeyRow>(
       'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
       partition,
@@ -119,17 +126,19 @@ export function openIndex(file: string): IndexCalls {
     const name = [...placesOf(bucket, key), ...termsOf(key)];
     const words = [...new Set([...name, ...values.flatMap(passagesOf).flatMap(({ text }) => termsOf(text))])];
     const id = run(
-      'INSERT INTO keys(partition, leaf, bucket, key, hash, length) VALUES (?, ?, ?, ?, ?, ?)',
+      'INSERT INTO keys(partition, leaf, bucket, key, hash, length, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
       partition,
       leaf,
       bucket,
       key,
       hash,
       words.length,
+      ...links.columnsOf(document),
     );
     if (values.length > 0) {
       run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, words.join(' '));
       run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
+      links.add(id, document);
     }
     sums.fold(partition, leaf, hash);
   };
@@ -159,6 +168,7 @@ export function openIndex(file: string): IndexCalls {
   };
 
   return {
+    ...links.calls(),
     sums() {
       save();
       return new Map(

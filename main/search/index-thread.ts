@@ -51,6 +51,14 @@ export function startIndex(file: string, onEnd: (error: Error) => void): Index {
     save: ask('save'),
     find: ask('find'),
     explain: ask('explain'),
+    scan: ask('scan'),
+    resolve: ask('resolve'),
+    deletedTargets: ask('deletedTargets'),
+    backlinks: ask('backlinks'),
+    planRelink: ask('planRelink'),
+    attachments: ask('attachments'),
+    tags: ask('tags'),
+    changed: ask('changed'),
     close: ask('close'),
   };
 }

@@ -1,4 +1,8 @@
 /** The messages between the member and the index thread. */
+import type { ResolvedLink, TagCount, WrittenTarget } from '../contract/index.ts';
+import type { KnownKey } from '../shared/links/graph.ts';
+import type { Move, RelinkSource } from '../shared/links/plan.ts';
+import type { Scanned } from '../shared/links/scan.ts';
 import type { Found, Value } from './texts.ts';
 import type { QueryWord } from './words.ts';
 
@@ -29,6 +33,8 @@ export interface Document extends KeyName {
   readonly hash: Uint8Array | undefined;
   /** Empty for a deleted key, which is tracked but never matches. */
   readonly values: readonly Value[];
+  /** The wall time of the newest value, in ms. */
+  readonly writtenAt?: number;
 }
 
 export interface Query {
@@ -40,7 +46,40 @@ export interface Query {
   readonly limit: number;
 }
 
-export interface IndexCalls {
+/** A key's place in the order of last change. */
+export interface Changed extends KeyName {
+  readonly writtenAt: number;
+  readonly id: number;
+}
+
+export interface ChangedQuery {
+  readonly bucket?: string;
+  readonly prefix?: string;
+  readonly tag?: string;
+  readonly after?: Pick<Changed, 'writtenAt' | 'id'>;
+  readonly limit: number;
+}
+
+/** `known` names keys that were read from other devices. They take the place of the index's own entries. */
+export interface LinkIndexCalls {
+  /** Scans the siblings of each key. */
+  readonly scan: (keys: readonly (readonly Value[])[]) => readonly (Scanned & Pick<KnownKey, 'isFile'>)[];
+  readonly resolve: (
+    note: KeyName,
+    targets: readonly WrittenTarget[],
+    known: readonly KnownKey[],
+  ) => readonly (ResolvedLink | null)[];
+  /** Returns the deleted keys that the targets would lead to if they still existed. */
+  readonly deletedTargets: (note: KeyName, targets: readonly WrittenTarget[]) => readonly KeyName[];
+  readonly backlinks: (name: KeyName, known: readonly KnownKey[]) => readonly KeyName[];
+  readonly planRelink: (moves: readonly Move[], known: readonly KnownKey[]) => readonly RelinkSource[];
+  readonly attachments: (notes: readonly KeyName[], known: readonly KnownKey[]) => readonly (readonly KeyName[])[];
+  readonly tags: (bucket: string | undefined) => readonly TagCount[];
+  /** Lists keys, most recently changed first. */
+  readonly changed: (query: ChangedQuery) => readonly Changed[];
+}
+
+export interface IndexCalls extends LinkIndexCalls {
   /** Returns the index's Merkle leaves by partition, in the form that `sumLeaves` returns for a store. */
   readonly sums: () => ReadonlyMap<number, Uint8Array>;
   /** Removes the keys in this range that are not among `entries`. @returns the positions of new and changed entries. */

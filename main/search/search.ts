@@ -1,6 +1,7 @@
 /** Full-text search over the records on this device. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -8,15 +9,23 @@ import type { SearchHit, SearchPage } from '../contract/index.ts';
 import { fileFactsOf } from '../formats/manifest.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import { Follower, type FollowerInit } from './follower.ts';
-import { startIndex } from './index-thread.ts';
-import type { KeyName, Query } from './protocol.ts';
+import { startIndex, type Index } from './index-thread.ts';
+import type { KeyName, LinkIndexCalls, Query } from './protocol.ts';
 import type { Found } from './texts.ts';
 import { wordsOf } from './words.ts';
 
 export interface Search {
   /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
   find(question: SearchRequest): Promise<SearchPage>;
+  linkIndex(): LinkIndex;
   stop(): Promise<void>;
+}
+
+export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls> {
+  /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
+  catchUp(waitMs: number): Promise<boolean>;
+  /** Reads a key's values on this device. */
+  read(name: KeyName): Promise<Stored>;
 }
 
 export interface SearchRequest {
@@ -45,6 +54,7 @@ const INDEX_DIR = 'search';
 const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */
 const BUSY_SHARE = 0.2;
+const CATCH_UP_POLL_MS = 20;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
 export function openSearch(init: SearchInit): Search {
@@ -59,6 +69,7 @@ export function openSearch(init: SearchInit): Search {
         throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
       return open().find({ ...page, words });
     },
+    linkIndex: () => open().linkIndex,
     async stop() {
       clearTimeout(later);
       await opened?.stop();
@@ -67,6 +78,7 @@ export function openSearch(init: SearchInit): Search {
 }
 
 interface Opened {
+  readonly linkIndex: LinkIndex;
   find(query: Query): Promise<SearchPage>;
   stop(): Promise<void>;
 }
@@ -91,7 +103,17 @@ function openIndexOf({ dataDir, store, team, partitions, engine, log }: SearchIn
     return { ...name, stored: object === undefined ? [] : storedValues(object, showsLatest(name.bucket)) };
   };
 
+  const catchUp = async (waitMs: number): Promise<boolean> => {
+    const untilMs = performance.now() + waitMs;
+    while (!(await follower.catchUp())) {
+      if (isStopping || performance.now() >= untilMs) return false;
+      await sleep(CATCH_UP_POLL_MS);
+    }
+    return true;
+  };
+
   return {
+    linkIndex: { ...index, catchUp, read },
     async find(query) {
       const { words, from, limit } = query;
       const complete = await follower.catchUp();

@@ -71,3 +71,9 @@ export function jsonErrorOf(text: string): string | null {
 export function essenceOf(contentType: string): string {
   return (contentType.split(';')[0] ?? '').trim().toLowerCase();
 }
+
+/** Whether a value of this type is a file rather than a note, checklist or record. */
+export function isFile(contentType: string): boolean {
+  const essence = essenceOf(contentType);
+  return languageOf(contentType) === 'text' && CONTENT_KINDS.every((kind) => kind.contentType !== essence);
+}

@@ -8,6 +8,7 @@ import { decodeStored } from './object-summary.ts';
 export interface StoredValue {
   readonly value: Uint8Array;
   readonly contentType: string;
+  readonly writtenBy: string;
   /** The writer's wall time, in ms. */
   readonly writtenAt: number;
 }
@@ -34,7 +35,7 @@ export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean):
 }
 
 function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {
-  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(({ value, contentType, writtenAt }) =>
-    value === undefined ? [] : [{ value, contentType, writtenAt }],
+  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(({ value, contentType, writtenBy, writtenAt }) =>
+    value === undefined ? [] : [{ value, contentType, writtenBy, writtenAt }],
   );
 }

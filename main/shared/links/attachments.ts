@@ -1,6 +1,8 @@
 /** Finds the keys that a note or record links to, and tells files from notes. */
 import type { KeyName, Sibling } from '../../contract/index.ts';
-import { CONTENT_KINDS, essenceOf, languageOf } from '../content-type.ts';
+import { languageOf } from '../content-type.ts';
+
+export { isFile } from '../content-type.ts';
 
 type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text' | 'file'>;
 
@@ -16,10 +18,4 @@ export async function linksIn(versions: readonly Version[], name: KeyName): Prom
     if (source === null || file !== undefined || language === 'text') return [];
     return language === 'json' ? namesInRecord(source, name) : linkedNames(source, name);
   });
-}
-
-/** Whether a value of this type is a file rather than a note, checklist or record. */
-export function isFile(contentType: string): boolean {
-  const essence = essenceOf(contentType);
-  return languageOf(contentType) === 'text' && CONTENT_KINDS.every((kind) => kind.contentType !== essence);
 }

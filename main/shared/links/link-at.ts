@@ -86,6 +86,6 @@ export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | nul
 }
 
 /** Removes angle brackets from a link destination, and decodes its escapes and entities. */
-function bare(url: string): string {
+export function bare(url: string): string {
   return decoded(url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url);
 }

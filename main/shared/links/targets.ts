@@ -4,12 +4,9 @@
  *
  * Notes are untrusted: a link can only lead to a key, a web page or a mail address.
  */
-import type { KeyName } from '../../contract/index.ts';
+import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 
-export interface WrittenTarget {
-  readonly kind: 'name' | 'address';
-  readonly target: string;
-}
+export type { WrittenTarget };
 
 export type Destination =
   | { readonly to: 'web'; readonly url: string }
@@ -27,6 +24,11 @@ export function destinationOf({ kind, target }: WrittenTarget, note: KeyName): D
   if (/^(?:[a-z][a-z0-9+.-]*:|\/\/|#)/i.test(target)) return webOf(target);
   const path = decoded(target);
   return toNote(path.startsWith('/') ? path : joined(note.key, path), note.bucket);
+}
+
+/** Whether the target is a URL or a mail address, and so cannot lead to a key. */
+export function isExternal({ kind, target }: WrittenTarget): boolean {
+  return kind === 'address' && /^(?:www\.|[a-z][a-z0-9+.-]*:|\/\/|[\w.+-]+@[\w-]+(?:\.[\w-]+)+$)/i.test(target);
 }
 
 function webOf(text: string): Destination | null {
@@ -50,7 +52,7 @@ function toNote(path: string, bucket: string): Destination | null {
 }
 
 /** Resolves a path relative to the folder of `key`. */
-function joined(key: string, path: string): string {
+export function joined(key: string, path: string): string {
   const folders = key.split('/').slice(0, -1);
   for (const part of path.split('/')) {
     if (part === '..') folders.pop();
@@ -59,7 +61,7 @@ function joined(key: string, path: string): string {
   return folders.join('/');
 }
 
-function decoded(text: string): string {
+export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

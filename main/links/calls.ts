@@ -1,0 +1,64 @@
+import * as v from 'valibot';
+import { defineCalls } from '../engine/call.ts';
+import { bucket, keyName, list, optional, pageLimit, prefix, text } from '../formats/schemas.ts';
+import type { Links } from './links.ts';
+
+export interface LinksHost {
+  readonly session: { readonly links: Links };
+}
+
+const TARGETS_MAX = 1_000;
+/** Enough for the longest key in percent-encoding, with a bucket and a heading. */
+const TARGET_CHARS_MAX = 8_192;
+const TAG_CHARS_MAX = 1_024;
+const TITLES_DEFAULT = 100;
+
+const range = {
+  bucket: optional(bucket),
+  prefix: optional(prefix),
+  limit: optional(pageLimit),
+  after: optional(
+    v.pipe(
+      v.string(),
+      v.regex(/^\d{1,16}\.\d{1,16}$/, 'not of an answer'),
+      v.transform((cursor) => {
+        const [writtenAt = 0, id = 0] = cursor.split('.').map(Number);
+        return { writtenAt, id };
+      }),
+    ),
+  ),
+};
+const RANGE_QUERY = { bucket: 'text', prefix: 'text', limit: 'number', after: 'text' } as const;
+
+export const LINK_CALLS = defineCalls<LinksHost>()({
+  links: {
+    params: v.strictObject(keyName),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/links' },
+    handle: (host, name) => host.session.links.links(name),
+  },
+  resolveLinks: {
+    params: v.strictObject({
+      note: v.strictObject(keyName),
+      targets: list(
+        v.strictObject({ kind: v.picklist(['name', 'address']), target: text(TARGET_CHARS_MAX) }),
+        TARGETS_MAX,
+      ),
+    }),
+    handle: (host, params) => host.session.links.resolve(params),
+  },
+  tags: {
+    params: v.strictObject({ bucket: optional(bucket) }),
+    http: { method: 'GET', path: '/v1/tags', query: { bucket: 'text' } },
+    handle: (host, params) => host.session.links.tags(params),
+  },
+  tagged: {
+    params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
+    http: { method: 'GET', path: '/v1/tags/:tag', query: RANGE_QUERY },
+    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+  },
+  titles: {
+    params: v.strictObject({ ...range, order: optional(v.picklist(['changed'])) }),
+    http: { method: 'GET', path: '/v1/titles', query: { ...RANGE_QUERY, order: 'text' } },
+    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+  },
+});

@@ -1,0 +1,116 @@
+/** Answers questions about the links between keys. The search index implements `Graph`. */
+import type { KeyName } from '../../contract/index.ts';
+import { attemptsOf, catalogueOf, folderOf, idOf, resolve, titleKey, type Catalogue } from './resolve.ts';
+import type { Scanned } from './scan.ts';
+
+export interface KnownKey extends KeyName, Pick<Scanned, 'links' | 'aliases'> {
+  /** False for a note, a checklist or a record. */
+  readonly isFile: boolean;
+}
+
+export interface Graph extends Catalogue {
+  /** Returns `undefined` if the key does not exist. */
+  entryOf(name: KeyName): KnownKey | undefined;
+  /** Returns at least the keys whose `mentionsOf` include this title in this bucket. */
+  mentioning(bucket: string, title: string): readonly KeyName[];
+}
+
+/** The buckets and titles that a key's links are looked up by. */
+export function mentionsOf(source: KeyName & Pick<KnownKey, 'links'>): readonly KeyName[] {
+  return distinctNames(
+    source.links
+      .flatMap((link) => attemptsOf(link, source))
+      .filter(({ written }) => written !== '')
+      .map(({ bucket, path }) => ({ bucket, key: titleKey(path) })),
+  );
+}
+
+/** Returns a catalogue without the `removed` keys, in which `added` replace keys of the same name. */
+export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], added: readonly KnownKey[]): Catalogue {
+  const hidden = new Set([...removed, ...added].map(idOf));
+  const others = catalogueOf(added);
+  return {
+    titled: memoized((bucket, title) => [
+      ...base.titled(bucket, title).filter(({ key }) => !hidden.has(idOf({ bucket, key }))),
+      ...others.titled(bucket, title),
+    ]),
+  };
+}
+
+/** Returns a graph in which `known` replace keys of the same name. */
+export function withKnown(base: Graph, known: readonly KnownKey[]): Graph {
+  if (known.length === 0) return base;
+  const entries = new Map(known.map((entry) => [idOf(entry), entry]));
+  const sources = new Map<string, KeyName[]>();
+  for (const entry of known)
+    for (const id of mentionsOf(entry).map(idOf)) {
+      const same = sources.get(id) ?? [];
+      same.push(entry);
+      sources.set(id, same);
+    }
+  return {
+    ...changedCatalogue(base, [], known),
+    entryOf: (name) => entries.get(idOf(name)) ?? base.entryOf(name),
+    mentioning: (bucket, title) => [
+      ...base.mentioning(bucket, title),
+      ...(sources.get(idOf({ bucket, key: title })) ?? []),
+    ],
+  };
+}
+
+/** Returns the keys with a link that could lead to one of these keys, by its name or an alias. */
+export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly KeyName[] {
+  const titles = keys.flatMap(({ bucket, key, aliases }) =>
+    [key, ...aliases].map((name) => ({ bucket, key: titleKey(name) })),
+  );
+  return distinctNames(distinctNames(titles).flatMap(({ bucket, key }) => graph.mentioning(bucket, key)));
+}
+
+/** Returns the other keys that link to a key, sorted by bucket and key. */
+export function backlinksOf(graph: Graph, name: KeyName): readonly KeyName[] {
+  const entry = graph.entryOf(name);
+  const id = idOf(name);
+  return mentioningAny(graph, entry === undefined ? [] : [entry])
+    .filter((source) => idOf(source) !== id && destinationsOf(graph, source).some((to) => idOf(to) === id))
+    .toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1));
+}
+
+/**
+ * Returns, for each note, the files in or below its folder that it links to and that no key outside `notes` links to.
+ * A file is listed only for the first such note.
+ */
+export function attachmentsOf(graph: Graph, notes: readonly KeyName[]): readonly (readonly KeyName[])[] {
+  const own = notes.map((note) =>
+    destinationsOf(graph, note)
+      .filter(({ bucket, key }) => bucket === note.bucket && key.startsWith(folderOf(note.key)))
+      .flatMap((name) => graph.entryOf(name) ?? [])
+      .filter(({ isFile }) => isFile),
+  );
+  const inside = new Set(notes.map(idOf));
+  const outside = mentioningAny(graph, own.flat()).filter((source) => !inside.has(idOf(source)));
+  const taken = new Set(outside.flatMap((source) => destinationsOf(graph, source)).map(idOf));
+  return own.map((files) => {
+    const free = distinctNames(files.filter((file) => !taken.has(idOf(file))));
+    for (const file of free) taken.add(idOf(file));
+    return free;
+  });
+}
+
+function destinationsOf(graph: Graph, source: KeyName): readonly KeyName[] {
+  return (graph.entryOf(source)?.links ?? []).flatMap((link) => resolve(link, source, graph) ?? []);
+}
+
+/** Removes repeated names, and all fields but `bucket` and `key`. */
+export function distinctNames(names: readonly KeyName[]): readonly KeyName[] {
+  return [...new Map(names.map(({ bucket, key }) => [idOf({ bucket, key }), { bucket, key }])).values()];
+}
+
+export function memoized<T>(find: (bucket: string, title: string) => T): (bucket: string, title: string) => T {
+  const found = new Map<string, T>();
+  return (bucket, title) => {
+    const id = idOf({ bucket, key: title });
+    const value = found.get(id) ?? find(bucket, title);
+    found.set(id, value);
+    return value;
+  };
+}

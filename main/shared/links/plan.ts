@@ -1,0 +1,135 @@
+/** Plans the changes that keep every link leading to the same note or file after keys have moved. */
+import type { KeyName, WrittenTarget } from '../../contract/index.ts';
+import { isSameKey } from '../same-key.ts';
+import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
+import { idOf, resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
+import type { Rewrite } from './rewrites.ts';
+import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
+
+export interface Move {
+  readonly from: KeyName;
+  readonly to: KeyName;
+}
+
+/** A note or record, by its name before the move. */
+export interface RelinkSource extends KeyName {
+  readonly rewrites: readonly Rewrite[];
+}
+
+interface Change {
+  readonly before: Catalogue;
+  readonly after: Catalogue;
+  readonly nameAfter: (name: KeyName) => KeyName;
+}
+
+/** A link that led to a key before the move. */
+interface Followed {
+  readonly link: WrittenTarget;
+  readonly was: Resolved;
+}
+
+/** Characters that a `[[link]]` cannot contain. */
+const UNWRITABLE = /[[\]|\n]|\\$/;
+
+/** @param index The state before the move. */
+export function planRelink(index: Graph, moves: readonly Move[]): readonly RelinkSource[] {
+  const blank = ({ bucket, key }: KeyName): KnownKey => ({ bucket, key, links: [], aliases: [], isFile: false });
+  const before = withKnown(
+    index,
+    moves.flatMap(({ from }) => (index.entryOf(from) === undefined ? [blank(from)] : [])),
+  );
+  const leaving = moves.map(({ from }) => before.entryOf(from) ?? blank(from));
+  const arriving = moves.map(({ from, to }) => ({ ...(before.entryOf(from) ?? blank(from)), ...to }));
+  const names = new Map(moves.map(({ from, to }) => [idOf(from), to]));
+  const change: Change = {
+    before,
+    after: changedCatalogue(before, leaving, arriving),
+    nameAfter: (name) => names.get(idOf(name)) ?? name,
+  };
+  return distinctNames([...leaving, ...mentioningAny(before, [...leaving, ...arriving])]).flatMap((source) => {
+    const rewrites = rewritesOf(source, before.entryOf(source)?.links ?? [], change);
+    return rewrites.length === 0 ? [] : [{ ...source, rewrites }];
+  });
+}
+
+function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Change): readonly Rewrite[] {
+  const { before, after, nameAfter } = change;
+  const note = nameAfter(source);
+  const followed = links.flatMap((link): readonly Followed[] => {
+    const was = resolve(link, source, before);
+    return was === undefined || was.written === '' ? [] : [{ link, was }];
+  });
+  const holds = ({ link, was }: Followed): boolean => {
+    const now = resolve(link, note, after);
+    if (now === undefined || !isSameKey(now, nameAfter(was)) || (was.isUnique && !now.isUnique)) return false;
+    // Other programs read an address only as a path from the note's folder.
+    return link.kind === 'name' || was.step !== 'folder' || now.step === 'folder';
+  };
+  const broken = new Map(followed.filter((one) => !holds(one)).map((one) => [pathId(one.link, one.was.written), one]));
+  if (broken.size === 0) return [];
+  // No new path equals an old one, so that a second application changes nothing, even after a swap of two titles.
+  const fits = (kind: Rewrite['kind'], target: string, name: KeyName): boolean => {
+    const now = broken.has(pathId({ kind }, target)) ? undefined : resolve({ kind, target }, note, after);
+    return now !== undefined && isSameKey(now, name) && now.isUnique && now.written === target;
+  };
+  const rewrites = [...broken.values()].flatMap(({ link: { kind }, was }): readonly Rewrite[] => {
+    const name = nameAfter(was);
+    const from = was.written;
+    const short = kind === 'name' ? namesFor(name, note, was).find((one) => fits(kind, one, name)) : undefined;
+    if (short !== undefined) return [{ kind, from, to: short }];
+    const to = addressesFor(name, note, was).find((one) => fits('address', one, name));
+    return to === undefined ? [] : [{ kind, from, to, ...(kind === 'name' && { label: titleOf(name.key) }) }];
+  });
+  // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
+  const lookalikes = followed
+    .filter(({ link, was }) => !broken.has(pathId(link, was.written)))
+    .filter(({ link }) => splitsOf(link).some(({ written }) => broken.has(pathId(link, written))))
+    .map(({ link: { kind }, was: { written } }) => ({ kind, from: written, to: written }));
+  return [...rewrites, ...lookalikes];
+}
+
+function pathId({ kind }: Pick<WrittenTarget, 'kind'>, written: string): string {
+  return `${kind} ${written}`;
+}
+
+/** Lists the ways to write a `[[link]]` to a key, beginning with the style of the old link. */
+function namesFor(name: KeyName, note: KeyName, { written, step }: Resolved): readonly string[] {
+  const parts = name.key.split('/');
+  const absolute = `/${name.bucket}/${name.key}`;
+  const endings = parts.map((_, at) => parts.slice(-1 - at).join('/'));
+  const isFullPath = step === 'exact' && written.includes('/');
+  const paths =
+    written.startsWith('/') || name.bucket !== note.bucket
+      ? [absolute]
+      : [
+          ...(/^\.\.?\//.test(written) ? [dotted(relativeParts(note, name).join('/'))] : []),
+          ...(isFullPath ? [name.key] : endings.slice(Math.min(written.split('/').length, parts.length) - 1)),
+          absolute,
+        ];
+  return spellings(paths, written).filter((path) => !UNWRITABLE.test(path));
+}
+
+function addressesFor(name: KeyName, note: KeyName, { written }: Resolved): readonly string[] {
+  if (written.startsWith('/') || name.bucket !== note.bucket) return spellings([addressTo(name)], written);
+  const relative = fromHere(relativeParts(note, name).map(encodedPart).join('/'));
+  return spellings([...(written.startsWith('./') ? [] : [relative]), dotted(relative), addressTo(name)], written);
+}
+
+/** Prefers paths without `.md`, unless the old link had it. */
+function spellings(paths: readonly string[], written: string): readonly string[] {
+  const short = paths.map((path) => path.replace(/(?<=[^/])\.md$/i, ''));
+  return /\.md$/i.test(written) ? [...paths, ...short] : [...short, ...paths];
+}
+
+function dotted(path: string): string {
+  return /^\.\.?\//.test(path) ? path : `./${path}`;
+}
+
+/** The segments of the path from the folder of `note` to `to`. */
+function relativeParts(note: KeyName, to: KeyName): readonly string[] {
+  const parts = to.key.split('/');
+  const folders = note.key.split('/').slice(0, -1);
+  let same = 0;
+  while (same < folders.length && same < parts.length - 1 && folders[same] === parts[same]) same += 1;
+  return [...folders.slice(same).map(() => '..'), ...parts.slice(same)];
+}

@@ -1,0 +1,154 @@
+/**
+ * Finds the key that a link leads to, in Obsidian's order: the exact path, the path from the note's folder, the end of
+ * a path, and an alias. Letter case and `.md` do not count.
+ *
+ * An address tries the note's folder first, as in any Markdown file, and accepts the end of a path only if no other
+ * key ends that way.
+ */
+import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.ts';
+import { decoded, isExternal, joined } from './targets.ts';
+
+export interface Title {
+  readonly key: string;
+  /** The `folded` key or alias. */
+  readonly path: string;
+  readonly isAlias: boolean;
+}
+
+export interface Catalogue {
+  /** Returns at least the bucket's keys and aliases whose `titleKey` is `title`. */
+  titled(bucket: string, title: string): readonly Title[];
+}
+
+export type Step = 'exact' | 'folder' | 'ending' | 'alias';
+
+/** One way to divide a target into a path and a fragment. Both are as written. */
+export interface Split {
+  readonly written: string;
+  readonly fragment: string;
+}
+
+export interface Attempt extends Split {
+  readonly step: Step;
+  readonly bucket: string;
+  readonly path: string;
+}
+
+export interface Resolved extends ResolvedLink {
+  readonly step: Step;
+  /** The part of the target that names the key, as written. */
+  readonly written: string;
+  /** False if other keys end the same way or have the same alias. */
+  readonly isUnique: boolean;
+}
+
+/** The most `#` characters of a target that are tried as the start of its fragment. */
+const SPLITS_MAX = 8;
+
+export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue): Resolved | undefined {
+  for (const attempt of attemptsOf(link, note)) {
+    const { step, bucket, path, written } = attempt;
+    const fragment = link.kind === 'address' ? decoded(attempt.fragment) : attempt.fragment.trim();
+    if (written === '') return { bucket, key: path, fragment, step, written, isUnique: true };
+    const keys = matching(attempt, catalogue);
+    const isPath = step === 'exact' || step === 'folder';
+    const isUnique = isPath || keys.length === 1;
+    const key = isPath ? closestSpelling(keys, path) : nearest(keys, bucket === note.bucket ? folderOf(note.key) : '');
+    if (key !== undefined && (isUnique || link.kind === 'name'))
+      return { bucket, key, fragment, step, written, isUnique };
+  }
+  return undefined;
+}
+
+/** Lists the look-ups for a link in order. The list is empty for a web or mail address. */
+export function attemptsOf(link: WrittenTarget, note: KeyName): readonly Attempt[] {
+  if (isExternal(link)) return [];
+  return splitsOf(link).flatMap((split): readonly Attempt[] => {
+    const at = (step: Step, path: string, bucket = note.bucket): Attempt => ({ ...split, step, bucket, path });
+    if (split.written === '') return [at('exact', note.key)];
+    const path = (link.kind === 'address' ? decoded(split.written) : split.written).normalize('NFC');
+    if (path.startsWith('/')) {
+      const [, bucket, key] = /^\/([^/]+)\/(.+)$/s.exec(path) ?? [];
+      // Other programs write a leading slash for the top of their own folder.
+      return [at('exact', key ?? path, bucket), at('exact', path.slice(1))];
+    }
+    const [exact, folder] = [at('exact', path), at('folder', joined(note.key, path))];
+    if (/^\.\.?\//.test(path)) return link.kind === 'name' ? [exact, folder] : [folder];
+    return link.kind === 'name'
+      ? [exact, folder, at('ending', path), at('alias', path)]
+      : [folder, exact, at('ending', path)];
+  });
+}
+
+/** A `#` can be part of a key or start a fragment. The longest path comes first. */
+export function splitsOf({ target }: WrittenTarget): readonly Split[] {
+  const splits = [{ written: target.trim(), fragment: '' }];
+  for (let at = target.indexOf('#'); at >= 0 && splits.length <= SPLITS_MAX; at = target.indexOf('#', at + 1))
+    splits.splice(1, 0, { written: target.slice(0, at).trim(), fragment: target.slice(at + 1) });
+  return splits;
+}
+
+/** The keys that a link names by their full path. They can be read without a catalogue. */
+export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly KeyName[] {
+  return attemptsOf(link, note)
+    .filter(({ step, path }) => (step === 'exact' || step === 'folder') && path !== '')
+    .flatMap(({ bucket, path }) => (/\.md$/i.test(path) ? [path] : [path, `${path}.md`]).map((key) => ({ bucket, key })));
+}
+
+export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: readonly string[] })[]): Catalogue {
+  const titles = new Map<string, Title[]>();
+  for (const { bucket, key, aliases = [] } of keys)
+    for (const [at, name] of [key, ...aliases].entries()) {
+      const id = idOf({ bucket, key: titleKey(name) });
+      const same = titles.get(id) ?? [];
+      same.push({ key, path: folded(name), isAlias: at > 0 });
+      titles.set(id, same);
+    }
+  return { titled: (bucket, title) => titles.get(idOf({ bucket, key: title })) ?? [] };
+}
+
+/** Normalizes a path for comparison. */
+export function folded(path: string): string {
+  return path
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/(?<=[^/])\.md$/, '');
+}
+
+/** The folded last segment, which a link has in common with every key that it can lead to. */
+export function titleKey(path: string): string {
+  return folded(path.slice(path.lastIndexOf('/') + 1));
+}
+
+/** Includes the trailing slash; empty at the top of a bucket. */
+export function folderOf(key: string): string {
+  return key.slice(0, key.lastIndexOf('/') + 1);
+}
+
+export function idOf({ bucket, key }: KeyName): string {
+  return `${bucket}\0${key}`;
+}
+
+function matching({ step, bucket, path }: Attempt, catalogue: Catalogue): readonly string[] {
+  const wanted = step === 'ending' ? `/${folded(path)}` : folded(path);
+  const titles = catalogue
+    .titled(bucket, titleKey(path))
+    .filter((one) => one.isAlias === (step === 'alias'))
+    .filter((one) => (step === 'ending' ? one.path.endsWith(wanted) : one.path === wanted));
+  return [...new Set(titles.map(({ key }) => key))];
+}
+
+function closestSpelling(keys: readonly string[], path: string): string | undefined {
+  return [path, `${path}.md`].find((key) => keys.includes(key)) ?? keys.toSorted()[0];
+}
+
+/** Prefers keys in or below the folder, then short paths. Code unit order breaks ties alike on every device. */
+function nearest(keys: readonly string[], folder: string): string | undefined {
+  const below = keys.filter((key) => key.startsWith(folder));
+  let [best, least]: [string | undefined, number] = [undefined, Infinity];
+  for (const key of below.length > 0 ? below : keys) {
+    const depth = key.split('/').length;
+    if (depth < least || (depth === least && key < (best ?? ''))) [best, least] = [key, depth];
+  }
+  return best;
+}

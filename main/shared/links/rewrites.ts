@@ -1,0 +1,81 @@
+/** Applies planned changes to the links of a note or record. All other text stays byte for byte. */
+import type { WrittenTarget } from '../../contract/index.ts';
+import { languageOf } from '../content-type.ts';
+import { setField } from '../fields/record.ts';
+import { withTargets } from './field-links.ts';
+import { splitsOf } from './resolve.ts';
+import { fieldsWithLinks, scanNote, type Place, type PlacedLink } from './scan.ts';
+import { encodedPart, isExternal } from './targets.ts';
+
+/** Replaces the path of a link. The `#fragment` and the words stay. */
+export interface Rewrite {
+  readonly kind: WrittenTarget['kind'];
+  readonly from: string;
+  readonly to: string;
+  /** Set if a `[[link]]` cannot name the new key. The link becomes `[label](to)`, or keeps its own words. */
+  readonly label?: string;
+}
+
+/** The text may be newer than the plan. Applying the same rewrites again changes nothing. */
+export function relinked(text: string, contentType: string, rewrites: readonly Rewrite[]): string {
+  const language = languageOf(contentType);
+  if (language === 'text') return text;
+  const rewriteOf = finder(rewrites);
+  return language === 'json' ? relinkedRecord(text, rewriteOf) : relinkedNote(text, rewriteOf);
+}
+
+type Finder = (link: WrittenTarget) => Rewrite | undefined;
+
+function finder(rewrites: readonly Rewrite[]): Finder {
+  const byPath = new Map<string, Rewrite | null>([
+    // A new path may contain `#`, and so begin with an old path.
+    ...rewrites.map(({ kind, to }) => [`${kind} ${to}`, null] as const),
+    ...rewrites.map((one) => [`${one.kind} ${one.from}`, one.from === one.to ? null : one] as const),
+  ]);
+  return (link) =>
+    (isExternal(link) ? [] : splitsOf(link))
+      .map(({ written }) => byPath.get(`${link.kind} ${written}`))
+      .find((one) => one !== undefined) ?? undefined;
+}
+
+function relinkedRecord(text: string, rewriteOf: Finder): string {
+  return fieldsWithLinks(text).reduce((now, field) => {
+    const words = withTargets(field.text, ({ target }) => {
+      const rewrite = rewriteOf({ kind: 'address', target });
+      return rewrite === undefined ? target : rewrite.to + fragmentOf(target, rewrite);
+    });
+    return words === field.text ? now : setField(now, field.name, JSON.stringify(words));
+  }, text);
+}
+
+function relinkedNote(text: string, rewriteOf: Finder): string {
+  // Several reference links may share one definition.
+  const links = new Map(scanNote(text).links.map((link) => [link.from, link]));
+  let [result, at] = ['', 0];
+  for (const link of [...links.values()].sort((a, b) => a.from - b.from)) {
+    const rewrite = rewriteOf(link);
+    if (rewrite === undefined) continue;
+    const { from, to, insert } = spliceOf(text, link, rewrite);
+    result += text.slice(at, from) + insert;
+    at = to;
+  }
+  return result + text.slice(at);
+}
+
+function spliceOf(text: string, link: PlacedLink, rewrite: Rewrite): Place & { readonly insert: string } {
+  const { from, to, whole, embed } = link;
+  const written = text.slice(from, to);
+  if (whole !== undefined && rewrite.label !== undefined) {
+    const words = whole.words || rewrite.label.replaceAll(/[\\[\]|]/g, '\\$&');
+    const fragment = fragmentOf(written, rewrite).split('#').map(encodedPart).join('#');
+    return { ...whole, insert: `${embed ? '!' : ''}[${words}](${rewrite.to}${fragment})` };
+  }
+  const isBracketed = link.kind === 'address' && written.startsWith('<');
+  const target = rewrite.to + fragmentOf(isBracketed ? written.slice(1, -1) : written, rewrite);
+  return { from, to, insert: isBracketed ? `<${target}>` : target };
+}
+
+/** The rest of a target after the rewritten path, with its `#`. */
+function fragmentOf(target: string, { from }: Rewrite): string {
+  return ['', ...target.split('#').slice(from.split('#').length)].join('#');
+}

@@ -1,0 +1,155 @@
+/** Extracts the links, aliases and tags of a note, and the links in a record's fields. */
+import type { SyntaxNode } from '@lezer/common';
+import { parser } from '@lezer/markdown';
+import type { WrittenTarget } from '../../contract/index.ts';
+import { languageOf } from '../content-type.ts';
+import { readRecord, type RecordField } from '../fields/record.ts';
+import { parseSource } from '../merge/json-source.ts';
+import { linksIn } from './field-links.ts';
+import { frontMatterList } from './front-matter.ts';
+import { addressIn, bare } from './link-at.ts';
+import { frontMatterEnd, MARKDOWN_EXTENSIONS } from './markdown.ts';
+import { isExternal } from './targets.ts';
+
+export interface Link extends WrittenTarget {
+  readonly embed: boolean;
+}
+
+export interface Scanned {
+  /** Each once, without web and mail addresses. */
+  readonly links: readonly Link[];
+  readonly aliases: readonly string[];
+  /** Without `#`. Of several spellings, the first is kept. */
+  readonly tags: readonly string[];
+}
+
+export interface Place {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The range is that of the target. For a reference link it lies in the definition. */
+export interface PlacedLink extends Link, Place {
+  /** The whole `[[link]]` and its words. */
+  readonly whole?: Place & { readonly words: string };
+}
+
+export interface Text {
+  readonly text: string;
+  readonly contentType: string;
+}
+
+const markdown = parser.configure(MARKDOWN_EXTENSIONS);
+
+/** @param versions The siblings of one key. */
+export function scan(versions: readonly Text[]): Scanned {
+  const all = versions.map(scanVersion);
+  return {
+    links: distinct(
+      all.flatMap(({ links }) => links.filter((link) => !isExternal(link))),
+      ({ kind, embed, target }) => `${kind} ${embed} ${target}`,
+    ).map(({ kind, target, embed }) => ({ kind, target, embed })),
+    aliases: [...new Set(all.flatMap(({ aliases }) => aliases))],
+    tags: distinct(
+      all.flatMap(({ tags }) => tags),
+      tagKey,
+    ),
+  };
+}
+
+/** Normalizes a tag for comparison. */
+export function tagKey(tag: string): string {
+  return tag.replace(/^#/, '').normalize('NFC').toLowerCase();
+}
+
+function scanVersion({ text, contentType }: Text): Scanned {
+  const language = languageOf(contentType);
+  if (language === 'markdown') return scanNote(text);
+  const links = (language === 'json' ? fieldsWithLinks(text) : [])
+    .flatMap((field) => linksIn(field.text))
+    .map(({ target, isPicture }): Link => ({ kind: 'address', target, embed: isPicture }));
+  return { links, aliases: [], tags: [] };
+}
+
+export function fieldsWithLinks(text: string): readonly RecordField[] {
+  if (!text.includes('](')) return [];
+  const parsed = parseSource(text);
+  return 'root' in parsed ? (readRecord(text, parsed.root) ?? []) : [];
+}
+
+/** Lists every link of a note with its place, including repeated links and web addresses. */
+export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly links: readonly PlacedLink[] } {
+  // Both replacements keep the offsets.
+  const text = source.replaceAll('\r\n', ' \n');
+  const start = text.startsWith('\uFEFF') ? 1 : 0;
+  const end = start + frontMatterEnd(text.slice(start));
+  const front = text.slice(start, end);
+  const body = scanBody(text.slice(end), end);
+  const listedTags = frontMatterList(front, ['tags', 'tag'])
+    .flatMap((item) => item.split(/[\s,]+/))
+    .map((tag) => tag.replace(/^#/, ''))
+    .filter((tag) => /\P{N}/u.test(tag));
+  return {
+    links: [...frontMatterLinks(front, start), ...body.links],
+    aliases: frontMatterList(front, ['aliases', 'alias']),
+    tags: [...listedTags, ...body.tags],
+  };
+}
+
+function frontMatterLinks(front: string, offset: number): readonly PlacedLink[] {
+  return Array.from(front.matchAll(/\[\[([^[\]\n|]+)(?:\|([^[\]\n]+))?\]\]/g), (match) => {
+    const [link, target = '', words = ''] = match;
+    const at = offset + match.index;
+    const whole = { from: at, to: at + link.length, words };
+    return { kind: 'name', target, embed: false, from: at + 2, to: at + 2 + target.length, whole };
+  });
+}
+
+function scanBody(text: string, offset: number): { readonly links: readonly PlacedLink[]; readonly tags: string[] } {
+  const tags: string[] = [];
+  if (!/\[|#[^\s#]/.test(text)) return { links: [], tags };
+  const textOf = (part: Place | null): string => (part === null ? '' : text.slice(part.from, part.to));
+  const placeOf = ({ from, to }: Place): Place => ({ from: from + offset, to: to + offset });
+  const nodes: SyntaxNode[] = [];
+  const definitions = new Map<string, SyntaxNode>();
+  markdown.parse(text).iterate({
+    enter(cursor) {
+      const { name } = cursor;
+      if (name === 'Tag') tags.push(textOf(cursor).slice(1));
+      else if (['NoteLink', 'NotePicture', 'Link', 'Image'].includes(name)) nodes.push(cursor.node);
+      else if (name === 'LinkReference') {
+        const label = labelKey(textOf(cursor.node.getChild('LinkLabel')).slice(1, -1));
+        const url = cursor.node.getChild('URL');
+        if (url !== null && !definitions.has(label)) definitions.set(label, url);
+      }
+    },
+  });
+  /** Looks up `[words][label]`, `[label][]` or `[label]`. */
+  const definitionOf = (node: SyntaxNode): SyntaxNode | undefined => {
+    const [opening, closing, parenthesis] = node.getChildren('LinkMark');
+    if (opening === undefined || closing === undefined || parenthesis !== undefined) return undefined;
+    const label = textOf(node.getChild('LinkLabel')).slice(1, -1) || text.slice(opening.to, closing.from);
+    return definitions.get(labelKey(label));
+  };
+  const links = nodes.flatMap((node): readonly PlacedLink[] => {
+    const embed = node.name === 'Image' || node.name === 'NotePicture';
+    const name = node.getChild('NoteLinkTarget');
+    if (name !== null) {
+      const whole = { ...placeOf(node), words: textOf(node.getChild('NoteLinkWords')) };
+      return [{ kind: 'name', target: textOf(name), embed, ...placeOf(name), whole }];
+    }
+    const url = addressIn(node) ?? definitionOf(node);
+    return url === undefined ? [] : [{ kind: 'address', target: bare(textOf(url)), embed, ...placeOf(url) }];
+  });
+  return { links, tags };
+}
+
+function labelKey(label: string): string {
+  return label.trim().replaceAll(/\s+/g, ' ').toLowerCase().toUpperCase();
+}
+
+function distinct<T>(items: readonly T[], keyOf: (item: T) => string): readonly T[] {
+  const first = new Map<string, T>();
+  for (const item of items) if (!first.has(keyOf(item))) first.set(keyOf(item), item);
+  return [...first.values()];
+}
