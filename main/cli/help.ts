@@ -54,6 +54,17 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
     options: ['bucket', 'limit', 'after'],
     more: 'Each word may be the beginning of one, without case or accents. What this device keeps is searched.',
   },
+  links: { words: 'BUCKET KEY', does: 'list the links, backlinks and tags of a note' },
+  tags: {
+    words: '[TAG]',
+    does: 'list the tags, or the notes with one',
+    options: ['bucket', 'prefix', 'after', 'limit'],
+  },
+  titles: {
+    words: '[BUCKET [PREFIX]]',
+    does: 'list keys, most recently changed first',
+    options: ['bucket', 'prefix', 'after', 'limit'],
+  },
   conflicts: { words: '[BUCKET]', does: 'list keys with several siblings', options: ['bucket', 'after', 'limit'] },
   watch: { words: '[BUCKET [PREFIX]]', does: 'print changes as they happen', options: ['prefix'] },
   history: { words: 'BUCKET KEY', does: 'list earlier versions, newest first', options: ['r', 'timeout-ms'] },

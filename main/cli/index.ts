@@ -8,6 +8,7 @@ type Command = (call: Invocation) => Promise<ExitCode>;
 
 const keys = () => import('./key-commands.ts');
 const team = () => import('./team-commands.ts');
+const linking = () => import('./link-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
 const finding = () => import('./doctor-commands.ts');
@@ -26,6 +27,9 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   ls: async () => (await team()).ls,
   watch: async () => (await team()).watch,
   search: async () => (await team()).search,
+  links: async () => (await linking()).links,
+  tags: async () => (await linking()).tags,
+  titles: async () => (await linking()).titles,
   conflicts: async () => (await team()).conflicts,
   status: async () => (await team()).status,
   members: async () => (await team()).members,

@@ -19,6 +19,7 @@ import {
 import { parseTimestamp } from '../formats/timestamp.ts';
 import { restoreBucket, restorePart, undoRestore } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
+import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
 import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
 
@@ -37,7 +38,7 @@ const restoredKey = v.strictObject({
   then: optional(dot),
 });
 
-export const HISTORY_CALLS = defineCalls<WriteHost>()({
+export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
   history: {
     params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
@@ -61,12 +62,12 @@ export const HISTORY_CALLS = defineCalls<WriteHost>()({
       query: {},
       status: ({ undeleted }) => (undeleted.some(({ hereOnly }) => hereOnly) ? 202 : 200),
     },
-    handle: (host, name) => undelete(recordApi(host), name),
+    handle: (host, name) => undelete({ ...recordApi(host), links: host.session.links }, name),
   },
   restoreVersion: {
     params: v.strictObject({ ...putParams.entries, text: optional(v.string()) }),
     phone: true,
-    handle: (host, params) => restoreVersion(recordApi(host), params),
+    handle: (host, params) => restoreVersion({ ...recordApi(host), links: host.session.links }, params),
   },
   restoreBucket: {
     params: v.strictObject({ bucket, at: pastTime, prefix: optional(prefix), dryRun: flag }),

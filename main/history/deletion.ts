@@ -1,10 +1,12 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
 import { ApiError } from '../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../contract/index.ts';
-import { isFile, linksIn } from '../shared/links/attachments.ts';
+import type { Links } from '../links/links.ts';
+import { isFile } from '../shared/content-type.ts';
 import { readHistory, readKey } from '../shared/reads.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
+type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
 type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text' | 'file'>;
 
 /**
@@ -32,7 +34,7 @@ export async function deleteRecord(
 }
 
 /** @throws ApiError `NOT_FOUND` if the history has no value for the key. */
-export async function undelete(api: Records, { bucket, key }: KeyName): Promise<Result<'undelete'>> {
+export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): Promise<Result<'undelete'>> {
   const name = { bucket, key };
   const [history, current] = await Promise.all([readHistory(api, name), readKey(api, name)]);
   if (current.siblings.some(({ deleted }) => !deleted)) return { undeleted: [] };
@@ -44,7 +46,7 @@ export async function undelete(api: Records, { bucket, key }: KeyName): Promise<
 
 /** Writes an earlier version again, like `put`. */
 export async function restoreVersion(
-  api: Records,
+  api: RecordsAndLinks,
   { text, ...put }: Params<'restoreVersion'>,
 ): Promise<Result<'restoreVersion'>> {
   const write = await api.put(put);
@@ -53,7 +55,11 @@ export async function restoreVersion(
 }
 
 /** A file that cannot be undeleted stays in the trash, and the note shows it as missing. */
-async function undeleteAttachments(api: Records, note: KeyName, version: Version): Promise<readonly UndeletedKey[]> {
+async function undeleteAttachments(
+  api: RecordsAndLinks,
+  note: KeyName,
+  version: Version,
+): Promise<readonly UndeletedKey[]> {
   const undeleteFile = async (name: KeyName): Promise<UndeletedKey | undefined> => {
     const current = await readKey(api, name);
     if (current.siblings.length === 0 || current.siblings.some(({ deleted }) => !deleted)) return undefined;
@@ -61,9 +67,8 @@ async function undeleteAttachments(api: Records, note: KeyName, version: Version
     const isAttachment = last !== null && isFile(last.file?.contentType ?? last.contentType);
     return isAttachment ? writeOver(api, name, last, current) : undefined;
   };
-  const links = await linksIn([version], note);
   const undeleted: UndeletedKey[] = [];
-  for (const name of new Map(links.map((link) => [JSON.stringify([link.bucket, link.key]), link])).values()) {
+  for (const name of await api.links.deletedTargets(note, version).catch(() => [])) {
     const file = await undeleteFile(name).catch(() => undefined);
     if (file !== undefined) undeleted.push(file);
   }

@@ -3,7 +3,16 @@
  * so in a bucket that is spread over the team, keys that a link names by their full path are read from their owners.
  */
 import { ApiError } from '../contract/api-error.ts';
-import type { Indexed, KeyLinks, KeyName, Params, Result, TitlePage, WrittenTarget } from '../contract/index.ts';
+import type {
+  Indexed,
+  KeyLinks,
+  KeyName,
+  Params,
+  Result,
+  Sibling,
+  TitlePage,
+  WrittenTarget,
+} from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect, toKeyRow } from '../engine/outcomes.ts';
@@ -28,6 +37,8 @@ export interface RelinkPlan {
   readonly complete: boolean;
 }
 
+type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text'>;
+
 /** How long a request waits for the index to catch up. */
 const WAIT_MS = 3_000;
 /** A move waits longer, because a link that it misses stays broken. */
@@ -47,8 +58,8 @@ export class Links {
   async links(name: KeyName): Promise<KeyLinks> {
     const index = this.#search.linkIndex();
     const values = await this.#valuesOf(name);
-    const [scanned] = values.length === 0 ? [] : await index.scan([values]);
-    if (scanned === undefined) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+    if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+    const scanned = await index.scan(values);
     const complete = await index.catchUp(WAIT_MS);
     const entry = { ...name, ...scanned };
     const known = [entry, ...(await this.#unindexed(namesIn(entry), complete))];
@@ -74,10 +85,12 @@ export class Links {
     return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
   }
 
-  /** Returns the keys that may be deleted, and that the links in these values would lead to if they were not. */
-  async deletedTargets(note: KeyName, values: readonly Value[]): Promise<readonly KeyName[]> {
+  /** Returns the keys that may be deleted, and that the links in this version would lead to if they were not. */
+  async deletedTargets(note: KeyName, { value, encoding, contentType, text }: Version): Promise<readonly KeyName[]> {
+    const source = text?.value ?? (encoding === 'utf8' ? value : null);
+    if (source?.includes('[') !== true) return [];
     const index = this.#search.linkIndex();
-    const links = (await index.scan([values]))[0]?.links ?? [];
+    const { links } = await index.scan([{ bytes: Buffer.from(source), contentType }]);
     if (links.length === 0) return [];
     const complete = await index.catchUp(WAIT_MS);
     const unindexed = namesIn({ ...note, links }).filter(({ bucket }) => !complete || !this.#holdsAll(bucket));
@@ -159,8 +172,7 @@ export class Links {
         if (error instanceof ApiError) return [];
         throw error;
       });
-      const scanned = values.length === 0 ? [] : await this.#search.linkIndex().scan([values]);
-      return scanned.map((one) => ({ bucket, key, ...one }));
+      return values.length === 0 ? [] : [{ bucket, key, ...(await this.#search.linkIndex().scan(values)) }];
     });
     return found.flat();
   }

@@ -17,7 +17,7 @@ import type { Document, Leaves } from './protocol.ts';
 
 export interface FollowerInit {
   readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
-  readonly index: Index;
+  readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'>;
   readonly partitions: number;
   readonly showsLatest: (bucket: string) => boolean;
   /** Whether the member has been busy since the previous call. */

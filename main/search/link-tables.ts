@@ -92,7 +92,7 @@ export class LinkTables {
   calls(): LinkIndexCalls {
     const graphWith = (known: readonly KnownKey[]): Graph => withKnown(this.#graph(), known);
     return {
-      scan: (keys) => keys.map((values) => ({ ...scanValues(values), isFile: holdsFile(values) })),
+      scan: (values) => ({ ...scanValues(values), isFile: holdsFile(values) }),
       resolve: (note, targets, known) => {
         const graph = graphWith(known);
         return targets.map((target) => {

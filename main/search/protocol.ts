@@ -62,8 +62,8 @@ export interface ChangedQuery {
 
 /** `known` names keys that were read from other devices. They take the place of the index's own entries. */
 export interface LinkIndexCalls {
-  /** Scans the siblings of each key. */
-  readonly scan: (keys: readonly (readonly Value[])[]) => readonly (Scanned & Pick<KnownKey, 'isFile'>)[];
+  /** Scans the siblings of one key. */
+  readonly scan: (values: readonly Value[]) => Scanned & Pick<KnownKey, 'isFile'>;
   readonly resolve: (
     note: KeyName,
     targets: readonly WrittenTarget[],

@@ -35,7 +35,8 @@ export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean):
 }
 
 function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {
-  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(({ value, contentType, writtenBy, writtenAt }) =>
-    value === undefined ? [] : [{ value, contentType, writtenBy, writtenAt }],
+  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(
+    ({ value, contentType, writtenBy, writtenAt }) =>
+      value === undefined ? [] : [{ value, contentType, writtenBy, writtenAt }],
   );
 }

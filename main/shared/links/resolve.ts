@@ -92,7 +92,9 @@ export function splitsOf({ target }: WrittenTarget): readonly Split[] {
 export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly KeyName[] {
   return attemptsOf(link, note)
     .filter(({ step, path }) => (step === 'exact' || step === 'folder') && path !== '')
-    .flatMap(({ bucket, path }) => (/\.md$/i.test(path) ? [path] : [path, `${path}.md`]).map((key) => ({ bucket, key })));
+    .flatMap(({ bucket, path }) =>
+      (/\.md$/i.test(path) ? [path] : [path, `${path}.md`]).map((key) => ({ bucket, key })),
+    );
 }
 
 export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: readonly string[] })[]): Catalogue {

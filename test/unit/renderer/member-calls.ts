@@ -3,6 +3,15 @@ import type { Api } from '../../../main/contract/index.ts';
 import { withFallback } from '../../../main/engine/offline-fallback.ts';
 import { deleteRecord, restoreVersion, undelete } from '../../../main/history/deletion.ts';
 import { patch } from '../../../main/records/patch.ts';
+import type { Links } from '../../../main/links/links.ts';
+import { exactNamesOf } from '../../../main/shared/links/resolve.ts';
+import { scan } from '../../../main/shared/links/scan.ts';
+
+/** There is no index here, so only full paths are found. */
+const links: Pick<Links, 'deletedTargets'> = {
+  deletedTargets: (note, { value, contentType }) =>
+    Promise.resolve(scan([{ text: value ?? '', contentType }]).links.flatMap((link) => exactNamesOf(link, note))),
+};
 
 type Basic = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type Operations = Pick<Api, 'put' | 'delete' | 'patch' | 'deleteRecord' | 'undelete' | 'restoreVersion'>;
@@ -21,8 +30,8 @@ export function withMemberCalls<Fake extends object>(fake: Fake): Omit<Fake, key
     delete: api.delete,
     patch: (params) => patch(api, params),
     deleteRecord: (params) => deleteRecord(api, params),
-    undelete: (params) => undelete(api, params),
-    restoreVersion: (params) => restoreVersion(api, params),
+    undelete: (params) => undelete({ ...api, links }, params),
+    restoreVersion: (params) => restoreVersion({ ...api, links }, params),
   };
   return Object.assign(Object.create(fake) as Fake, operations);
 }

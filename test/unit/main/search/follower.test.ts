@@ -1,8 +1,7 @@
 /** When the index applies changes, using an empty store. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Follower } from '../../../../main/search/follower.ts';
-import type { Index } from '../../../../main/search/index-thread.ts';
+import { Follower, type FollowerInit } from '../../../../main/search/follower.ts';
 import { soon } from '../../../cluster/member-harness.ts';
 
 /** The number of checks during which a pending change must stay unindexed. */
@@ -11,14 +10,11 @@ const LOOKS = 3;
 test('SE-3 a busy member indexes pending changes at a query', async () => {
   const taken: string[] = [];
   let looks = 0;
-  const index: Index = {
+  const index: FollowerInit['index'] = {
     sums: () => Promise.resolve(new Map()),
     compare: () => Promise.resolve([]),
     add: (documents) => Promise.resolve(void taken.push(...documents.map(({ key }) => key))),
     save: () => Promise.resolve(),
-    find: () => Promise.resolve([]),
-    explain: () => Promise.resolve([]),
-    close: () => Promise.resolve(),
   };
   const follower = new Follower({
     store: {
