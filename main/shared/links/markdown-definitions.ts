@@ -57,7 +57,7 @@ export function isDefined(label: string): boolean {
 }
 
 /** Labels match regardless of case and of the amount of whitespace. */
-function normalizeLabel(label: string): string {
+export function normalizeLabel(label: string): string {
   return label.trim().replaceAll(/\s+/g, ' ').toLowerCase().toUpperCase();
 }
 

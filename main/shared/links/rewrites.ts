@@ -75,7 +75,7 @@ function spliceOf(text: string, link: PlacedLink, rewrite: Rewrite): Place & { r
   return { from, to, insert: isBracketed ? `<${target}>` : target };
 }
 
-/** The rest of a target after the rewritten path, with its `#`. */
+/** The rest of a target after the rewritten path, with its `#`. The `#` of a numeric entity does not count. */
 function fragmentOf(target: string, { from }: Rewrite): string {
-  return ['', ...target.split('#').slice(from.split('#').length)].join('#');
+  return ['', ...target.split(/#(?!x?[\da-f]+;)|(?<!&)#/i).slice(from.split('#').length)].join('#');
 }

@@ -8,6 +8,7 @@ import { parseSource } from '../merge/json-source.ts';
 import { linksIn } from './field-links.ts';
 import { frontMatterList } from './front-matter.ts';
 import { addressIn, bare } from './link-at.ts';
+import { normalizeLabel } from './markdown-definitions.ts';
 import { frontMatterEnd, MARKDOWN_EXTENSIONS } from './markdown.ts';
 import { isExternal } from './targets.ts';
 
@@ -118,7 +119,7 @@ function scanBody(text: string, offset: number): { readonly links: readonly Plac
       if (name === 'Tag') tags.push(textOf(cursor).slice(1));
       else if (['NoteLink', 'NotePicture', 'Link', 'Image'].includes(name)) nodes.push(cursor.node);
       else if (name === 'LinkReference') {
-        const label = labelKey(textOf(cursor.node.getChild('LinkLabel')).slice(1, -1));
+        const label = normalizeLabel(textOf(cursor.node.getChild('LinkLabel')).slice(1, -1));
         const url = cursor.node.getChild('URL');
         if (url !== null && !definitions.has(label)) definitions.set(label, url);
       }
@@ -129,7 +130,7 @@ function scanBody(text: string, offset: number): { readonly links: readonly Plac
     const [opening, closing, parenthesis] = node.getChildren('LinkMark');
     if (opening === undefined || closing === undefined || parenthesis !== undefined) return undefined;
     const label = textOf(node.getChild('LinkLabel')).slice(1, -1) || text.slice(opening.to, closing.from);
-    return definitions.get(labelKey(label));
+    return definitions.get(normalizeLabel(label));
   };
   const links = nodes.flatMap((node): readonly PlacedLink[] => {
     const embed = node.name === 'Image' || node.name === 'NotePicture';
@@ -142,10 +143,6 @@ function scanBody(text: string, offset: number): { readonly links: readonly Plac
     return url === undefined ? [] : [{ kind: 'address', target: bare(textOf(url)), embed, ...placeOf(url) }];
   });
   return { links, tags };
-}
-
-function labelKey(label: string): string {
-  return label.trim().replaceAll(/\s+/g, ' ').toLowerCase().toUpperCase();
 }
 
 function distinct<T>(items: readonly T[], keyOf: (item: T) => string): readonly T[] {
