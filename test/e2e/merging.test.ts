@@ -8,7 +8,7 @@ import { writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { siblingsOf, writeApart, type Apart } from './apart.ts';
 import { assertUsable, close, goTo, type OpenWindow } from './browser.ts';
-import { setStage, writer } from './stage.ts';
+import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
 const JSON_TYPE = 'application/json';
@@ -184,7 +184,7 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   await close(opened);
 });
 
-test('a deletion gets its own column and is never chosen automatically', TIMEOUT, async () => {
+test('MG-20 an edit against a deletion is one question, with the text shown once', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'gone',
     key: 'chair',
@@ -193,18 +193,15 @@ test('a deletion gets its own column and is never chosen automatically', TIMEOUT
     versions: ['{"legs":3}', null],
   });
   const { page } = opened;
-  await page
-    .getByTestId('merge-column')
-    .filter({ hasText: new RegExp(`deleted by ${writer(2)}`) })
-    .waitFor();
+  await page.getByTestId('keep-or-delete').filter({ hasText: /deleted by Cleo/ }).waitFor();
+  assert.equal(await page.getByTestId('merge-edited').innerText(), 'legs: 3');
+  assert.equal((await page.getByTestId('merge-view').innerText()).match(/legs/g)?.length, 1);
   await soon(async () => assert.equal(await page.getByTestId('merge-save').isDisabled(), true));
   await screenshotThemes(page, 'merge-deleted');
   await assertUsable(page, 'merge with a deletion');
-  const keep = page
-    .locator('[data-testid=merge-row][data-label="keep or delete"]')
-    .getByTestId('merge-take')
-    .filter({ hasText: 'keep it' });
-  await keep.click();
+  await page.keyboard.press('2');
+  await page.locator('[data-testid=merge-delete][aria-pressed=true]').waitFor();
+  await page.getByTestId('merge-keep').click();
   await saved(page);
   await soon(async () => assert.deepEqual(await only('gone', 'chair'), { legs: 3 }));
   await close(opened);

@@ -18,7 +18,7 @@
   const mark = $derived(merge.markOf(decision));
   const focused = $derived(merge.focused === decision.id);
   const tabindex = $derived(focused ? 0 : -1);
-  const editable = $derived(decision.kind !== 'existence' && decision.kind !== 'whole' && merge.phase === 'merging');
+  const editable = $derived(decision.kind !== 'whole' && merge.phase === 'merging');
   const parts = $derived(decision.label.split(' › '));
   const result = $derived(merge.cellOf(decision));
 </script>
@@ -71,8 +71,6 @@
       <span class="plain">{t('resultAll')}</span>
     {:else if result === undefined}
       <span class="unknown">{t('resultOpen')}</span>
-    {:else if decision.kind === 'existence'}
-      <span class="plain">{result.is === 'deleted' ? t('deleteIt') : t('keepIt')}</span>
     {:else if decision.kind === 'whole'}
       <span class="plain">{t('resultOne')}</span>
     {:else}

@@ -40,9 +40,9 @@
       <Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} />
       {t('keyTake')}
     </span>
-    <span><Kbd keys={['0']} /> {t('keyBefore')}</span>
+    {#if merge.onlyEdit === undefined}<span><Kbd keys={['0']} /> {t('keyBefore')}</span>
     <span><Kbd keys={['b']} /> {t('keyBoth')}</span>
-    <span><Kbd keys={['e']} /> {t('keyEdit')}</span>
+    <span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}
   </span>
   <span class="space"></span>
   {#if overruled}

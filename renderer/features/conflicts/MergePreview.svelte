@@ -2,9 +2,8 @@
   /** A live preview of the value that would be saved. */
   import { UNDECIDED } from './model/outcome.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
-  import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
   import BytesShown from './BinaryPreview.svelte';
-
+  import { fieldLines } from './labels.ts';
   import { columnByDot, type Column } from './model/siblings.ts';
   import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
@@ -20,7 +19,8 @@
       ? merge.model?.columns.find(({ value, encoding }) => value === plan.value && encoding === plan.encoding)
       : undefined,
   );
-  const text = $derived(visibleText(pretty(outcome?.preview ?? '')));
+  const preview = $derived(outcome?.preview ?? '');
+  const text = $derived(visibleText(merge.model?.kind === 'json' ? fieldLines(preview) : preview));
   const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
 
   /** Keep the first undecided part in view. */
@@ -31,25 +31,11 @@
       paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
   });
 
-  /** Formats an object as one `name: value` line per field, and any other value as JSON. */
-  function fieldLines(value: Json): string {
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value, null, 2);
-    return Object.entries(value)
-      .map(([name, field]) => `${name}: ${typeof field === 'string' ? field : JSON.stringify(field, null, 2)}`)
-      .join('\n');
-  }
-
   function keepsTitle([first]: readonly Column[]): string {
     const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
     return column === merge.ownColumn
       ? t('yoursKeepsTitle')
       : t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
-  }
-
-  function pretty(preview: string): string {
-    if (merge.model?.kind !== 'json') return preview;
-    const value = parseLossless(preview);
-    return value === undefined ? preview : fieldLines(value);
   }
 </script>
 

@@ -165,7 +165,7 @@
       <MergeBanners />
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
       <div class="work" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
-      <div class="preview"><MergePreview /></div>
+      {#if merge.onlyEdit === undefined}<div class="preview"><MergePreview /></div>{/if}
     </div>
     {#if merge.phase === 'saved' || merge.phase === 'undoing'}
       <MergeSaved {waiting} onNext={() => next(1)} onLeave={leave} />

@@ -21,7 +21,7 @@
 
   const column = $derived(number === 0 ? merge.model?.base : merge.model?.columns[number - 1]);
   const label = $derived(merge.names[number] ?? '');
-  const barred = $derived(cell.is === 'deleted' && decision.kind !== 'existence');
+  const barred = $derived(cell.is === 'deleted');
   const unchanged = $derived(number > 0 && decision.base !== undefined && sameCell(cell, decision.base));
   const chosen = $derived(merge.cellOf(decision));
   const taken = $derived(!barred && chosen !== undefined && sameCell(cell, chosen));
@@ -58,8 +58,6 @@
             name={label}
             against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]}
           />{/if}
-      {:else if decision.kind === 'existence'}
-        {cell.is === 'deleted' ? t('deleteIt') : number === 0 ? t('existed') : t('keepIt')}
       {:else}
         <ValueText
           {cell}

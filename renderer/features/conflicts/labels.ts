@@ -2,6 +2,7 @@
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { formatClockOffset as offsetWords } from '../../client/doctor-text.ts';
 import type { Cell, Decision, Verdict } from '../../../main/shared/merge/decision.ts';
+import { parseLossless } from '../../../main/shared/merge/json-value.ts';
 import { formatDuration } from '../../ui/time.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 
@@ -78,6 +79,16 @@ export function showCell(cell: Cell): string {
   if (typeof cell.value === 'string') return cell.value;
   const short = JSON.stringify(cell.value);
   return short.length <= 60 ? short : JSON.stringify(cell.value, null, 2);
+}
+
+/** Formats a JSON object as one `name: value` line per field, and indents any other JSON. */
+export function fieldLines(json: string): string {
+  const value = parseLossless(json);
+  if (value === undefined) return json;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value, null, 2);
+  return Object.entries(value)
+    .map(([name, field]) => `${name}: ${typeof field === 'string' ? field : JSON.stringify(field, null, 2)}`)
+    .join('\n');
 }
 
 export function clockEvidenceText({ kind, byMs }: ClockEvidence): string {

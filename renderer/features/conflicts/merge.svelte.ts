@@ -12,7 +12,7 @@ import type { ApiEvent, KeyName, ReadResult } from '../../../main/contract/index
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
 import { MergeDraft, restore, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
-import { mergeModel, type MergeModel } from './model/merge-model.ts';
+import { mergeModel, onlyEditOf, withoutImplied, type MergeModel } from './model/merge-model.ts';
 import { outcomeOf } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import {
@@ -82,8 +82,9 @@ export class Merge {
   );
   /** The model in display order. */
   readonly model: MergeModel | null = $derived.by(() =>
-    this.#dotOrdered === null ? null : inDisplayOrder(this.#dotOrdered, this.#ports.self, this.#shownAuthors),
+    this.#dotOrdered === null ? null : inDisplayOrder(withoutImplied(this.#dotOrdered), this.#ports.self, this.#shownAuthors),
   );
+  readonly onlyEdit = $derived(this.model === null ? undefined : onlyEditOf(this.model));
   /** Display names: the base first, then each column. */
   readonly names: readonly string[] = $derived.by(() => [
     t('before'),

@@ -19,6 +19,7 @@ export function inDisplayOrder(model: MergeModel, selfId: string, seen: readonly
     ...model,
     columns: inOrder(model.columns, order),
     decisions: model.decisions.map(shown),
+    ...(model.existence !== undefined && { existence: shown(model.existence) }),
     ...(body.kind === 'text' && {
       body: {
         kind: 'text',

@@ -9,3 +9,16 @@ export type MergeModel = Model<Column>;
 export function mergeModel(read: Pick<ReadResult, 'siblings' | 'base'>): MergeModel {
   return modelOf(mergeInput(read), visible);
 }
+
+/** The version that stands alone against a deletion, if whether to keep it is the only question. */
+export function onlyEditOf({ existence, columns, decisions }: MergeModel): Column | undefined {
+  const [edit, ...others] = columns.filter(({ deleted }) => !deleted);
+  const asked = decisions.filter(({ verdict }) => verdict.state !== 'auto');
+  return existence !== undefined && others.length === 0 && asked.length === 1 ? edit : undefined;
+}
+
+/** Drops the decisions about the changes of an only edit, because keeping that version keeps them all. */
+export function withoutImplied(model: MergeModel): MergeModel {
+  if (onlyEditOf(model) === undefined) return model;
+  return { ...model, decisions: model.decisions.filter(({ kind }) => kind === 'existence') };
+}
