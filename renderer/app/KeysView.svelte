@@ -8,6 +8,7 @@
   import { Deletion } from '../features/history/deletion.svelte.ts';
   import { FolderView } from '../features/table/folder-view.svelte.ts';
   import EditorPane from '../features/editor/EditorPane.svelte';
+  import { getPanes } from '../features/editor/panes.svelte.ts';
   import AwayLine from '../features/folders/OfflineLine.svelte';
   import DeleteDialog from '../features/folders/DeleteDialog.svelte';
   import KeyList from '../features/folders/KeyList.svelte';
@@ -27,6 +28,8 @@
 
   const app = getApp();
   const offlineDevices = getOfflineDevices();
+  const panes = getPanes();
+  const isWide = $derived(panes.wide.isOn && entryKey !== undefined);
   const deletion = new Deletion(app);
   const shown = $derived(bucket ?? app.buckets?.[0]);
   const team = $derived(app.status?.team?.teamId ?? '');
@@ -79,7 +82,12 @@
   {/if}
 {:else}
   <div class="folder">
-    <div class={['keys', { editing: isNew || entryKey !== undefined, table: isTable, alone: shown === undefined }]}>
+    <div
+      class={[
+        'keys',
+        { editing: isNew || entryKey !== undefined, table: isTable, alone: shown === undefined, wide: isWide },
+      ]}
+    >
       {#if shown !== undefined}
         {#key shown}
           {#if isTable}
@@ -148,6 +156,13 @@
   }
   .table.editing :global(.back) {
     display: grid;
+  }
+  .keys.editing.wide {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .wide :global(.records),
+  .wide :global(.key-list) {
+    display: none;
   }
   .rest {
     display: grid;

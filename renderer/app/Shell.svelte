@@ -4,6 +4,7 @@
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
   import Later from '../ui/Lazy.svelte';
+  import { getPanes } from '../features/editor/panes.svelte.ts';
   import FileDrop from '../features/files/FileDrop.svelte';
   import MoveProgress from '../features/folders/MoveProgress.svelte';
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
@@ -17,6 +18,9 @@
   }
   let { children }: Props = $props();
   const app = getApp();
+  const panes = getPanes();
+  const { route } = $derived(app.router);
+  const isWide = $derived(panes.wide.isOn && route.screen === 'keys' && route.key !== undefined);
   // Discards any overlay that the desktop menu requested before the shell was mounted.
   app.overlays.close();
 
@@ -49,7 +53,7 @@
 <svelte:window onkeydown={globalShortcuts(app)} />
 
 <FileDrop />
-<div class="shell">
+<div class={['shell', { wide: isWide }]}>
   <Sidebar />
   <div class="screen">
     <Banners />
@@ -128,6 +132,15 @@
   main {
     flex: 1;
     min-height: 0;
+  }
+  @media not (max-width: 52rem) {
+    .wide {
+      --note-width: 60rem;
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .wide > :global(.sidebar) {
+      display: none;
+    }
   }
   @media (max-width: 52rem) {
     .shell {

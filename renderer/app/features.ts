@@ -11,6 +11,7 @@ import { Uploads, setUploads } from '../features/files/uploads.svelte.ts';
 import { PairingHost, setPairingHost } from '../features/team/pairing-host.svelte.ts';
 import { TypedAhead, setTypedAhead } from '../features/editor/typed-ahead.ts';
 import { ClosedEntries, setClosedEntries } from '../features/editor/closed-entries.ts';
+import { Panes, setPanes } from '../features/editor/panes.svelte.ts';
 import { Isolation, setIsolation } from '../features/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../features/team/first-sync.svelte.ts';
 
@@ -24,6 +25,7 @@ export class Features {
   readonly uploads: Uploads;
   readonly closedEntries: ClosedEntries;
   readonly typedAhead = new TypedAhead();
+  readonly panes = new Panes();
   readonly isolation = new Isolation();
   readonly firstSync = new FirstSync();
 
@@ -69,6 +71,7 @@ export class Features {
     setPairingHost(this.pairingHost);
     setTypedAhead(this.typedAhead);
     setClosedEntries(this.closedEntries);
+    setPanes(this.panes);
     setIsolation(this.isolation);
     setFirstSync(this.firstSync);
   }

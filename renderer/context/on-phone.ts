@@ -19,6 +19,7 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'theme-dark',
   'theme-system',
   'history',
+  'side-panel',
   'delete',
   'merge-key',
   'rename',

@@ -193,7 +193,10 @@ test('MG-20 an edit against a deletion is one question, with the text shown once
     versions: ['{"legs":3}', null],
   });
   const { page } = opened;
-  await page.getByTestId('keep-or-delete').filter({ hasText: /deleted by Cleo/ }).waitFor();
+  await page
+    .getByTestId('keep-or-delete')
+    .filter({ hasText: /deleted by Cleo/ })
+    .waitFor();
   assert.equal(await page.getByTestId('merge-edited').innerText(), 'legs: 3');
   assert.equal((await page.getByTestId('merge-view').innerText()).match(/legs/g)?.length, 1);
   await soon(async () => assert.equal(await page.getByTestId('merge-save').isDisabled(), true));

@@ -26,6 +26,8 @@ export default {
     previousMatch: 'Vorige Fundstelle',
     history: 'Verlauf',
     rename: 'Umbenennen',
+    sidePanel: 'Gliederung und Links hierher',
+    wide: 'Liste und Menü aus- oder einblenden',
     backToList: 'Zurück zur Liste',
     note: 'Notiz',
     bold: 'Fett',

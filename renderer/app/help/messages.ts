@@ -24,6 +24,8 @@ export const t = translator('help', {
   previousMatch: 'Place found before',
   history: 'History',
   rename: 'Rename',
+  sidePanel: 'Outline and links here',
+  wide: 'Hide or show list and menu',
   backToList: 'Back to the list',
   note: 'Note',
   bold: 'Bold',

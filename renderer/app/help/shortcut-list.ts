@@ -51,6 +51,8 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Shift F3', t('previousMatch')),
       row('Ctrl H', t('history'), 'history'),
       row('F2', t('rename'), 'rename'),
+      row('Mod Shift O', t('sidePanel'), 'side-panel'),
+      row('Mod Shift F', t('wide'), 'wide'),
       row('Esc', t('backToList')),
     ],
   },

@@ -41,8 +41,8 @@
       {t('keyTake')}
     </span>
     {#if merge.onlyEdit === undefined}<span><Kbd keys={['0']} /> {t('keyBefore')}</span>
-    <span><Kbd keys={['b']} /> {t('keyBoth')}</span>
-    <span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}
+      <span><Kbd keys={['b']} /> {t('keyBoth')}</span>
+      <span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}
   </span>
   <span class="space"></span>
   {#if overruled}

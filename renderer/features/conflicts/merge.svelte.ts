@@ -82,7 +82,9 @@ export class Merge {
   );
   /** The model in display order. */
   readonly model: MergeModel | null = $derived.by(() =>
-    this.#dotOrdered === null ? null : inDisplayOrder(withoutImplied(this.#dotOrdered), this.#ports.self, this.#shownAuthors),
+    this.#dotOrdered === null
+      ? null
+      : inDisplayOrder(withoutImplied(this.#dotOrdered), this.#ports.self, this.#shownAuthors),
   );
   readonly onlyEdit = $derived(this.model === null ? undefined : onlyEditOf(this.model));
   /** Display names: the base first, then each column. */

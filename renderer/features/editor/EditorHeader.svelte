@@ -1,5 +1,13 @@
 <script lang="ts">
-  import { ArrowLeft, FolderInput, History, Trash2 } from '@lucide/svelte';
+  import {
+    ArrowLeft,
+    FolderInput,
+    History,
+    PanelLeftClose,
+    PanelLeftOpen,
+    TableOfContents,
+    Trash2,
+  } from '@lucide/svelte';
   import CopiesBadge from './CopiesBadge.svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import IconButton from '../../ui/IconButton.svelte';
@@ -11,6 +19,7 @@
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import ContentTypeSelect from './ContentTypeSelect.svelte';
+  import { getPanes } from './panes.svelte.ts';
   import TitleField from './TitleField.svelte';
   import { t } from './messages.ts';
 
@@ -18,38 +27,59 @@
     entry: Entry;
     deletion: Deletion;
     onHistory: () => void;
+    onPanel: () => void;
   }
-  let { entry, deletion, onHistory }: Props = $props();
+  let { entry, deletion, onHistory, onPanel }: Props = $props();
   const app = getApp();
+  const panes = getPanes();
   const version = $derived(entry.current ?? entry.tombstone);
   const writer = $derived(version === null ? null : writerOf(version));
 </script>
 
 <header>
-  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label={t('backToList')}>
-    <ArrowLeft size={16} />
-  </a>
   <div class="title">
+    <span class="fold">
+      <IconButton
+        label={t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu')}
+        title={t(panes.wide.isOn ? 'showListAndMenuHint' : 'hideListAndMenuHint')}
+        data-testid="toggle-wide"
+        onclick={() => panes.wide.toggle()}
+      >
+        {#if panes.wide.isOn}<PanelLeftOpen />{:else}<PanelLeftClose />{/if}
+      </IconButton>
+    </span>
+    <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label={t('backToList')}>
+      <ArrowLeft size={16} />
+    </a>
     <TitleField {entry} />
-    <p class="by" data-testid="last-editor">
-      {#if version !== null && writer !== null}
-        {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
-        <span title={writerText(writer)}>
-          {entry.current === null ? t('deletedBy', { writer: writerText(writer) }) : writerText(writer)} · <RelativeTime
-            at={version.writtenAt}
-          />
-        </span>
-      {:else if entry.read !== null}
-        <span>{t('notSavedYet')}</span>
-      {/if}
-    </p>
   </div>
+  <p class="by" data-testid="last-editor">
+    {#if version !== null && writer !== null}
+      {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
+      <span title={writerText(writer)}>
+        {entry.current === null ? t('deletedBy', { writer: writerText(writer) }) : writerText(writer)} · <RelativeTime
+          at={version.writtenAt}
+        />
+      </span>
+    {:else if entry.read !== null}
+      <span>{t('notSavedYet')}</span>
+    {/if}
+  </p>
   <div class="tools">
     {#if entry.read !== null}
       <CopiesBadge {entry} />
       <!-- Notes and forms show the content type in their source view. -->
       {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
     {/if}
+    <IconButton
+      label={t('sidePanel')}
+      title={t('sidePanelHint')}
+      aria-pressed={panes.side.isOn}
+      data-testid="toggle-side-panel"
+      onclick={onPanel}
+    >
+      <TableOfContents />
+    </IconButton>
     <IconButton
       label={t('history')}
       title={t('historyHint')}
@@ -83,24 +113,33 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--space-2) var(--space-4);
-    padding: var(--space-3) var(--space-4) var(--space-3) var(--space-5);
+    gap: 0 var(--space-4);
+    padding: var(--space-3) var(--space-4) var(--space-1) var(--space-5);
     border-bottom: 1px solid var(--line);
   }
   .back {
     display: none;
+    flex: none;
     color: var(--text-muted);
   }
   .title {
-    flex: 1 1 12rem;
+    display: flex;
+    flex: 1 1 100%;
+    align-items: center;
+    gap: var(--space-2);
     min-width: 0;
+  }
+  .fold {
+    display: grid;
+    margin-left: calc(-1 * var(--space-2));
   }
   .by {
     display: flex;
+    flex: 1 1 8rem;
+    min-width: 0;
     align-items: center;
     gap: var(--space-2);
     min-height: 1.25rem;
-    padding-top: var(--space-1);
     color: var(--text-muted);
     font-size: var(--size-s);
   }
@@ -119,6 +158,11 @@
       display: grid;
     }
   }
+  @media (max-width: 52rem) {
+    .fold {
+      display: none;
+    }
+  }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     header {
       gap: 0 var(--space-1);
@@ -130,20 +174,23 @@
       height: var(--control-height);
     }
     .title {
-      flex: 1;
+      gap: var(--space-1);
+    }
+    .by {
+      padding-left: var(--space-2);
     }
     .tools {
       flex: 1 1 100%;
       gap: 0;
     }
-    .tools > :global(:nth-last-child(3)) {
+    .tools > :global(:nth-last-child(4)) {
       margin-left: auto;
     }
     /* Phones do not offer a choice of content type. */
     .tools > :global(select) {
       display: none;
     }
-    :global([data-keyboard]) .tools {
+    :global([data-keyboard]) :is(.by, .tools) {
       display: none;
     }
   }

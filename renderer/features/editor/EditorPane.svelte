@@ -5,6 +5,7 @@
   import type { Deletion } from '../history/deletion.svelte.ts';
   import { Entry } from './entry.svelte.ts';
   import { notify } from '../../ui/notices.ts';
+  import WithSidePanel from '../outline/WithSidePanel.svelte';
   import EditorBanners from './EditorBanners.svelte';
   import EditorHeader from './EditorHeader.svelte';
   import EntryBody from './EntryBody.svelte';
@@ -12,6 +13,7 @@
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getClosedEntries } from './closed-entries.ts';
+  import { getPanes } from './panes.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,20 +25,33 @@
 
   const app = getApp();
   const closedEntries = getClosedEntries();
+  const panes = getPanes();
   const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
   onDestroy(() => entry.close());
   let showHistory = $state(false);
   const fileArea = () => import('../files/FileArea.svelte');
+  let body = $state<EntryBody>();
+
+  function togglePanel(): void {
+    panes.side.toggle();
+    panes.focusesSide = panes.side.isOn;
+    // The focus may be in the panel, so give it back to the text.
+    if (!panes.side.isOn) body?.focus();
+  }
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
     const key = event.key.toLowerCase();
     // ⌘H hides the window on a Mac, so history is Ctrl+H there too.
     const isHistory = key === 'h' && event.ctrlKey;
-    if (key !== 's' && !isHistory) return;
+    const isWide = key === 'f' && event.shiftKey;
+    const isPanel = key === 'o' && event.shiftKey;
+    if (key !== 's' && !isHistory && !isWide && !isPanel) return;
     event.preventDefault();
     if (app.layers.wasCovered(event)) return;
     if (isHistory) showHistory = !entry.isNew || entry.tombstone !== null;
+    else if (isWide) panes.wide.toggle();
+    else if (isPanel) togglePanel();
     else void entry.save();
   }
 
@@ -56,6 +71,13 @@
         can: () => !entry.isNew || entry.tombstone !== null,
         run: () => (showHistory = true),
       },
+      {
+        id: 'wide',
+        label: t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu'),
+        detail: t('commandGroup'),
+        run: () => panes.wide.toggle(),
+      },
+      { id: 'side-panel', label: t('sidePanel'), detail: t('commandGroup'), run: togglePanel },
       {
         id: 'delete',
         label: t('deleteNote'),
@@ -97,7 +119,7 @@
 <svelte:document onvisibilitychange={() => document.hidden && entry.flush()} />
 
 <section class="editor" aria-label={visible(entryKey)} data-testid="editor">
-  <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} />
+  <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} onPanel={togglePanel} />
   <EditorBanners {entry} />
   {#if entry.read === null}
     <Unanswered
@@ -111,15 +133,17 @@
     <div class="body">
       {#if entry.binary}
         {@const version = entry.current}
-        {#if version !== null}
-          {#key version.dot}
-            <Later load={fileArea}>
-              {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} />{/snippet}
-            </Later>
-          {/key}
-        {/if}
+        <WithSidePanel {entry}>
+          {#if version !== null}
+            {#key version.dot}
+              <Later load={fileArea}>
+                {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} />{/snippet}
+              </Later>
+            {/key}
+          {/if}
+        </WithSidePanel>
       {:else}
-        <EntryBody {entry} />
+        <EntryBody bind:this={body} {entry} />
       {/if}
     </div>
   {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Shows the value of the open key as a form if it has one, and otherwise as text. */
+  import type { Command } from '@codemirror/view';
   import { onDestroy, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
@@ -12,6 +13,7 @@
   import { NoteView } from '../notes/note-view.svelte.ts';
   import { followLink } from '../notes/links.ts';
   import { Pictures } from '../files/picture-store.ts';
+  import WithSidePanel from '../outline/WithSidePanel.svelte';
   import Later from '../../ui/Lazy.svelte';
   import { formArea, noteBar } from './chunks.ts';
   import type { TextEditor } from './codemirror.ts';
@@ -31,6 +33,10 @@
   const form = untrack(() => new Form(entry, live));
   const note = new NoteView();
   const isNote = $derived(languageOf(entry.contentType) === 'markdown');
+  /** A checklist reaches its source only through the shortcut or the palette. */
+  const hasFormBar = $derived(
+    form.isJson && (form.view !== 'form' || form.shape?.form !== 'checklist' || entry.invalidReason !== null),
+  );
   let editor = $state.raw<TextEditor | null>(null);
   const fault = $derived(form.shape?.form === 'none' && form.shape.is === 'fault' ? form.shape.fault : null);
 
@@ -47,6 +53,14 @@
     if (letter !== 'e' || !(form.isJson || isNote)) return;
     event.preventDefault();
     turn();
+  }
+
+  export function focus(): void {
+    editor?.focus();
+  }
+
+  function run(command: Command): void {
+    editor?.run(command);
   }
 
   function turn(): void {
@@ -154,35 +168,41 @@
 <svelte:window {onkeydown} onbeforeprint={layOut} onafterprint={clearAway} />
 
 <div class="value">
-  {#if form.isJson}<FormBar {form} onHeld={focusHeld} />{/if}
+  {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
   {#if isNote}
     <div class="note-bar">
       {#await noteBar() then { default: NoteBar }}<NoteBar
           {entry}
           {note}
           readOnly={entry.readOnly}
-          onDo={(command) => editor?.run(command)}
+          onDo={run}
         />{/await}
     </div>
   {/if}
-  {#if form.view === 'form'}
-    <Later load={formArea}>
-      {#snippet children(FormArea)}<FormArea {form} />{/snippet}
-    </Later>
-  {:else}
-    <TextArea
-      {entry}
-      {live}
-      {note}
-      {pictures}
-      onFollow={follow}
-      focus={entry.isNew}
-      faultAt={fault?.at ?? null}
-      onTyped={() => form.keepSource()}
-      onReady={(ready) => (editor = ready)}
-    />
-    {#if fault !== null}<FaultBar text={entry.text} {fault} onGo={() => editor?.goTo(fault.at)} />{/if}
-  {/if}
+  <WithSidePanel {entry} onDo={run}>
+    {#if form.view === 'form'}
+      <Later load={formArea}>
+        {#snippet children(FormArea)}<FormArea {form} />{/snippet}
+      </Later>
+    {:else}
+      <TextArea
+        {entry}
+        {live}
+        {note}
+        {pictures}
+        onFollow={follow}
+        focus={entry.isNew}
+        faultAt={fault?.at ?? null}
+        onTyped={() => form.keepSource()}
+        onReady={(ready) => (editor = ready)}
+      />
+    {/if}
+  </WithSidePanel>
+  {#if fault !== null && form.view !== 'form'}<FaultBar
+      text={entry.text}
+      {fault}
+      onGo={() => editor?.goTo(fault.at)}
+    />{/if}
 </div>
 
 <style>

@@ -100,7 +100,8 @@
   h2,
   input {
     width: 100%;
-    font-size: var(--size-l);
+    font-size: var(--size-2xl);
+    line-height: 1.25;
     font-weight: var(--weight-strong);
   }
   h2 {
@@ -109,6 +110,7 @@
     white-space: nowrap;
   }
   button {
+    display: block;
     overflow: hidden;
     max-width: 100%;
     padding: 0;
@@ -124,7 +126,6 @@
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     button {
-      display: block;
       min-height: 2.5rem;
     }
   }

@@ -3,6 +3,7 @@ import { chunk } from '../../ui/lazy-import.ts';
 
 export const formArea = chunk(() => import('./forms/FormArea.svelte'));
 export const noteBar = chunk(() => import('./NoteBar.svelte'));
+export const sidePanel = chunk(() => import('../outline/SidePanel.svelte'));
 export const textEditor = chunk(async () => {
   const [{ TextEditor }, { notePage }, { othersTyping }] = await Promise.all([
     import('./codemirror.ts'),

@@ -4,6 +4,12 @@ import type { t } from './messages.ts';
 export default {
   editor: {
     backToList: 'Zurück zur Liste',
+    hideListAndMenu: 'Liste und Menü ausblenden',
+    hideListAndMenuHint: 'Liste und Menü ausblenden (Strg+Umschalt+F)',
+    showListAndMenu: 'Liste und Menü einblenden',
+    showListAndMenuHint: 'Liste und Menü einblenden (Strg+Umschalt+F)',
+    sidePanel: 'Gliederung und Links hierher',
+    sidePanelHint: 'Gliederung und Links hierher (Strg+Umschalt+O)',
     title: 'Titel',
     rename: 'Umbenennen',
     renameHint: 'Umbenennen (F2)',

@@ -2,6 +2,12 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('editor', {
   backToList: 'Back to the list',
+  hideListAndMenu: 'Hide list and menu',
+  hideListAndMenuHint: 'Hide list and menu (Ctrl+Shift+F)',
+  showListAndMenu: 'Show list and menu',
+  showListAndMenuHint: 'Show list and menu (Ctrl+Shift+F)',
+  sidePanel: 'Outline and links here',
+  sidePanelHint: 'Outline and links here (Ctrl+Shift+O)',
   title: 'Title',
   rename: 'Rename',
   renameHint: 'Rename (F2)',

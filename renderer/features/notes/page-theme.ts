@@ -6,13 +6,13 @@ const ITEM = '1.625rem';
 export const pageTheme = EditorView.theme({
   '&': { fontSize: '1rem' },
   '.cm-scroller': { fontFamily: 'var(--font)', lineHeight: '1.65', padding: '1.25rem 0' },
-  '.cm-content': { width: '100%', maxWidth: '46rem', margin: '0 auto', padding: '0 1.5rem 30vh' },
+  '.cm-content': { width: '100%', maxWidth: 'var(--note-width, 46rem)', margin: '0 auto', padding: '0 1.5rem 30vh' },
   '.cm-line': { padding: '0' },
   // Widget buffers are images, which would allow a line break between a word and its comma.
   '.cm-widgetBuffer': { position: 'absolute' },
   '.note-h': { color: 'var(--syntax-heading)', fontWeight: '650', lineHeight: '1.3', paddingTop: '0.35em' },
-  '.note-h1': { fontSize: '1.75rem', letterSpacing: '-0.015em' },
-  '.note-h2': { fontSize: '1.375rem', letterSpacing: '-0.01em' },
+  '.note-h1': { fontSize: '1.4375rem', letterSpacing: '-0.015em' },
+  '.note-h2': { fontSize: '1.25rem', letterSpacing: '-0.01em' },
   '.note-h3': { fontSize: '1.125rem' },
   '.note-h4, .note-h5, .note-h6': { fontSize: '1rem' },
   '.note-strong': { fontWeight: '650' },

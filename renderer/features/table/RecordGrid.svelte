@@ -141,7 +141,13 @@
   let isTappedAgain = false;
 
   function onclick(event: MouseEvent): void {
-    if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
+    if (isOnTick(event) && !event.shiftKey && !mark.isRange && editing.typed === null)
+      void records.report(editing.toggle());
+    else if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
+  }
+
+  function isOnTick({ target }: MouseEvent): boolean {
+    return target instanceof Element && target.closest('[data-tick]') !== null;
   }
 
   function onmousedown(event: MouseEvent): void {
@@ -170,6 +176,7 @@
   }
 
   function ondblclick(event: MouseEvent): void {
+    if (isOnTick(event)) return;
     if (cellAt(event) !== null) records.edit();
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { GitMerge, Unplug } from '@lucide/svelte';
-  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { visible } from '../../../main/shared/visible.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import PeopleHere from '../../ui/PeopleHere.svelte';
@@ -8,8 +8,9 @@
   import type { FormMarks } from '../text/form-marks.ts';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { Column } from './columns.ts';
-  import { formatField, type TableRow } from './rows.ts';
+  import type { TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';
+  import CellValue from './CellValue.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -109,8 +110,8 @@
             {onFill}
           />
         {:else if people.length > 0}
-          <span class="words">{visibleText(formatField(field))}</span><PeopleHere names={people} />
-        {:else}{visibleText(formatField(field))}{/if}
+          <span class="words"><CellValue {field} /></span><PeopleHere names={people} />
+        {:else}<CellValue {field} />{/if}
       </div>
     {/if}
   {/each}

@@ -1,0 +1,87 @@
+/** Tests the page around a note in Chromium: title, width, outline, templates, backlinks and tags. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Locator } from 'playwright-core';
+import { soon } from '../cluster/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { pathOf } from './apart.ts';
+import { assertAccessible, assertUsable, close, goTo, runCommand } from './browser.ts';
+import { setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const JSON_TYPE = 'application/json';
+const FILLER = 'Check the pressure and write it down.\n\n'.repeat(60);
+
+const stage = setStage(1, () =>
+  write('Shed', 'Boiler', `# Rounds\n\n${FILLER}## Spare *parts*\n\n${FILLER}### Valves\n\n${FILLER}`),
+);
+
+async function write(bucket: string, key: string, body: string, type = 'text/markdown'): Promise<void> {
+  const answer = await stage.member().ask('PUT', pathOf(bucket, key), { headers: { 'content-type': type }, body });
+  assert.equal(answer.status, 200, answer.text);
+}
+
+const fontSize = (text: Locator): Promise<number> =>
+  text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+
+test('WN-260 WN-261 the title is the largest text; list and menu fold away', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Shed/Boiler');
+  const { page } = opened;
+  assert.ok((await fontSize(page.getByTestId('title'))) > (await fontSize(page.locator('.note-h1'))));
+  await screenshotThemes(page, 'note-page');
+  await page.getByTestId('editor-text').click();
+  await page.keyboard.press('Control+Shift+F');
+  await page.getByTestId('sidebar').waitFor({ state: 'hidden' });
+  await page.reload();
+  await soon(async () => assert.equal((await page.getByTestId('editor').boundingBox())?.width, 1280));
+  await assertAccessible(page, 'a wide note');
+  await goTo(page, '#/keys/Shed');
+  await page.getByTestId('sidebar').waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Boiler' }).click();
+  await page.getByTestId('toggle-wide').click();
+  await page.getByTestId('key-list').waitFor();
+  await runCommand(page, 'Hide list and menu');
+  await page.getByTestId('key-list').waitFor({ state: 'hidden' });
+  await close(opened);
+});
+
+test('WN-262 a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async () => {
+  await write('Lists', 'Shopping', '{"items":[{"id":1,"text":"Oil","done":false}]}', JSON_TYPE);
+  for (let at = 0; at < 10; at += 1) await write('Stock', `Saw ${at}`, `{"Sharp":${at % 3 === 0}}`, JSON_TYPE);
+  const opened = await stage.open('#/keys/Lists/Shopping');
+  const { page } = opened;
+  await page.getByTestId('checklist-item').first().waitFor();
+  assert.equal(await page.getByTestId('view-source').count(), 0);
+  await page.keyboard.press('Control+e');
+  await page.getByTestId('view-form').click();
+
+  await goTo(page, '#/keys/Stock');
+  const cell = page.getByTestId('cell').first();
+  await cell.getByRole('img', { name: 'yes' }).click();
+  await soon(async () =>
+    assert.equal((await stage.member().ask('GET', pathOf('Stock', 'Saw 0'))).text, '{"Sharp":false}'),
+  );
+  await cell.getByRole('img', { name: 'no' }).waitFor();
+  await screenshotThemes(page, 'table-ticks');
+  await close(opened);
+});
+
+test('WN-263 the outline leads to a heading by keyboard, and follows typing', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Shed/Boiler');
+  const { page } = opened;
+  await page.locator('.note-h1').waitFor();
+  await page.keyboard.press('Control+Shift+O');
+  const entries = page.getByTestId('outline').getByRole('button');
+  await entries.first().and(page.locator(':focus')).waitFor();
+  assert.deepEqual(await entries.allInnerTexts(), ['Rounds', 'Spare parts', 'Valves']);
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await soon(async () => {
+    const top = (await page.locator('.note-h3').boundingBox())?.y ?? -1;
+    assert.ok(top > 0 && top < 250, `the heading is at ${top}`);
+  });
+  await page.keyboard.type(' and taps');
+  await entries.filter({ hasText: 'Valves and taps' }).waitFor();
+  await screenshotThemes(page, 'outline');
+  await assertUsable(page, 'the outline');
+  await close(opened);
+});
