@@ -109,6 +109,8 @@ class Desktop {
       icon: join(built, 'tray/window.png'),
       waiting: () => this.#companion.watch.waiting(),
       hasFiles: () => this.#isAdding || this.#saving?.isBusy === true,
+      hasUnsavedTyping: () => this.#companion.hasUnsavedTyping,
+      onBegin: () => this.#toPage('ringleaf-desktop-command', 'save-typing' satisfies DesktopCommand),
       onQuit: () => app.quit(),
       onStay: () => this.show(null),
     });
@@ -269,11 +271,18 @@ class Desktop {
 
   #onPageGone(): void {
     [this.#pageListens, this.#isAdding] = [false, false];
+    this.#companion.hasUnsavedTyping = false;
   }
 
   #onClose(event: Electron.Event, window: BrowserWindow): void {
-    const { hasTray, closeToTray } = this.#companion;
-    const move = closeAction({ hasTray, closeToTray, quitting: this.#quitting.allowed, isAdding: this.#isAdding });
+    const { hasTray, closeToTray, hasUnsavedTyping } = this.#companion;
+    const move = closeAction({
+      hasTray,
+      closeToTray,
+      quitting: this.#quitting.allowed,
+      isAdding: this.#isAdding,
+      hasUnsavedTyping,
+    });
     if (move === 'close') return;
     event.preventDefault();
     if (move === 'hide') window.hide();

@@ -28,6 +28,8 @@ export type DesktopRequest =
   | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[] }
   /** Reports whether the page is uploading files. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
+  /** Reports whether the page has typing that is not saved. */
+  | { readonly type: 'typing'; readonly isUnsaved: boolean }
   /** Opens the next download of this URL with its default program. The app replies with its state. */
   | { readonly type: 'open-file'; readonly url: string }
   /** Cancels the download of this URL. */
@@ -46,7 +48,7 @@ export interface GoMenuEntry {
 }
 
 /** A menu command that the page executes. */
-export type DesktopCommand = 'palette' | 'guide' | 'help' | 'new-key' | 'import' | 'export' | 'print';
+export type DesktopCommand = 'palette' | 'guide' | 'help' | 'new-key' | 'import' | 'export' | 'print' | 'save-typing';
 
 /** The query parameters of a file's URL, which identify one version of the file. */
 export interface FileLinkParts {

@@ -42,6 +42,7 @@ export class Companion {
   readonly #shownNotifications: Notification[] = [];
   #tray: TrayIcon | null = null;
   #lastMessage = '';
+  #hasUnsavedTyping = false;
 
   constructor(parts: CompanionParts) {
     this.#parts = parts;
@@ -59,6 +60,15 @@ export class Companion {
 
   get language(): LanguageChoice {
     return this.#settings.now.language;
+  }
+
+  get hasUnsavedTyping(): boolean {
+    return this.#hasUnsavedTyping;
+  }
+
+  set hasUnsavedTyping(isUnsaved: boolean) {
+    this.#hasUnsavedTyping = isUnsaved;
+    this.#drawTray();
   }
 
   /** Creates the tray icon if the desktop has a tray. */
@@ -107,6 +117,7 @@ export class Companion {
     if (request.type === 'change') this.#change(request.change);
     if (request.type === 'state' || request.type === 'open-file') this.#publishState();
     if (request.type === 'language' && isLanguageChoice(request.choice)) this.#setLanguage(request.choice);
+    if (request.type === 'typing') this.hasUnsavedTyping = request.isUnsaved;
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
   }
@@ -180,7 +191,8 @@ export class Companion {
 
   #drawTray(): void {
     try {
-      this.#tray?.show(trayModel(this.watch.facts, !this.#settings.now.notifications));
+      const facts = { ...this.watch.facts, hasUnsavedTyping: this.#hasUnsavedTyping };
+      this.#tray?.show(trayModel(facts, !this.#settings.now.notifications));
     } catch (error) {
       this.#tray = null;
       this.#parts.log.write('warn', 'The tray took no icon.', errorFacts(error));

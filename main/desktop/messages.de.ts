@@ -137,6 +137,9 @@ export default {
     keepOpen: 'Geöffnet lassen',
     quitDeadline:
       'Ringleaf beendet sich spätestens in { $limit }; der Rest bleibt hier und wird beim nächsten Start übergeben.',
+    unsavedTyping: 'Ihre Eingabe ist noch nicht gespeichert',
+    unsavedTypingDetail:
+      'Ringleaf beendet sich, sobald sie gespeichert ist, spätestens in { $limit }. Bis dahin ist sie nur ein Entwurf auf diesem Gerät.',
     filesInTransit: 'Es werden noch Dateien übertragen',
     filesInTransitDetail:
       'Was beim Beenden unvollständig ist, muss erneut hinzugefügt oder gespeichert werden. Ringleaf beendet sich, sobald alles übertragen ist, spätestens in { $limit }.',

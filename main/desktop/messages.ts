@@ -134,6 +134,9 @@ export const t = translator('desktop', {
   keepOpen: 'Keep Ringleaf open',
   quitDeadline:
     'Ringleaf quits by itself within { $limit }; what is left is kept here, and handed over at the next start.',
+  unsavedTyping: 'Your typing is not saved yet',
+  unsavedTypingDetail:
+    'Ringleaf quits by itself as soon as it is saved, and within { $limit } at the latest. Until it is saved, it is only a draft on this device.',
   filesInTransit: 'Files are still on their way',
   filesInTransitDetail:
     'What is not whole when Ringleaf quits has to be added or saved again. It quits by itself as soon as they are whole, and within { $limit } at the latest.',

@@ -5,7 +5,7 @@
  * then, however, the other members lack them. The app therefore waits for a limited time and shows why.
  *
  *     requested ──safe, and nothing can be delivered now──→ quit
- *       │ copies are pending, or a file is in transit
+ *       │ copies are pending, a file is in transit, or typing is unsaved
  *       ▼
  *     draining ──(SILENT_MS)──→ shown ──delivered, deadline, "Quit anyway"──→ quit
  *                                 └── "Keep Ringleaf open" ──→ cancelled
@@ -79,8 +79,15 @@ export function extendDeadline(run: QuitRun, now: number): QuitRun {
 /**
  * @param waiting `null` if the member does not respond.
  * @param hasFiles True while files are being uploaded or downloaded. Quitting would abort them.
+ * @param hasUnsavedTyping True while the window has typing that the member has not stored.
  */
-export function quitAction(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitAction {
+export function quitAction(
+  run: QuitRun,
+  waiting: Waiting | null,
+  now: number,
+  hasFiles = false,
+  hasUnsavedTyping = false,
+): QuitAction {
   if (now >= run.deadlineAt) return { kind: 'quit' };
   const limit = formatLimit(run.limitMs);
   const elapsedMs = now - run.askedAt;
@@ -88,6 +95,10 @@ export function quitAction(run: QuitRun, waiting: Waiting | null, now: number, h
     return elapsedMs < SILENT_MS
       ? { kind: 'wait' }
       : { kind: 'show', words: t('filesInTransit'), detail: t('filesInTransitDetail', { limit }) };
+  if (hasUnsavedTyping)
+    return !run.visible || elapsedMs < SILENT_MS
+      ? { kind: 'wait' }
+      : { kind: 'show', words: t('unsavedTyping'), detail: t('unsavedTypingDetail', { limit }) };
   if (waiting === null) return elapsedMs >= ANSWER_MAX_MS ? { kind: 'quit' } : { kind: 'wait' };
   if (isDone(run, waiting)) return { kind: 'quit' };
   if (!run.visible || elapsedMs < SILENT_MS) return { kind: 'wait' };
@@ -113,6 +124,7 @@ export interface CloseFacts {
   readonly quitting: boolean;
   /** True while the page is uploading files. Closing the window would abort the uploads. */
   readonly isAdding: boolean;
+  readonly hasUnsavedTyping?: boolean;
 }
 
 /** Decides what closing the window does. The window is hidden only if a tray can bring it back. */
@@ -121,9 +133,10 @@ export function closeAction({
   closeToTray,
   quitting,
   isAdding,
+  hasUnsavedTyping = false,
 }: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
   if (quitting) return 'close';
   if (hasTray && closeToTray !== false) return closeToTray === null ? 'ask' : 'hide';
-  // Unlike closing, quitting waits for the uploads.
-  return isAdding ? 'quit' : 'close';
+  // Unlike closing, quitting waits for uploads and saves.
+  return isAdding || hasUnsavedTyping ? 'quit' : 'close';
 }

@@ -23,6 +23,9 @@ export interface QuittingParts {
   readonly waiting: () => Promise<Waiting | null>;
   /** True while files are being uploaded or downloaded. */
   readonly hasFiles: () => boolean;
+  readonly hasUnsavedTyping: () => boolean;
+  /** Called when quitting begins. */
+  readonly onBegin: () => void;
   /** Called when the member may be stopped and the app may exit. */
   readonly onQuit: () => void;
   /** Called when the user cancels quitting. */
@@ -59,6 +62,7 @@ export class Quitting {
       return;
     }
     this.#run = beginQuit(performance.now(), visible, this.#parts.hasFiles());
+    this.#parts.onBegin();
     void this.#drain();
   }
 
@@ -80,11 +84,13 @@ export class Quitting {
 
   async #drain(): Promise<void> {
     for (;;) {
+      // A save that ends during the query may be missing from its result, so check the typing before it too.
+      const wasUnsaved = this.#parts.hasUnsavedTyping();
       const waiting = await this.#ask();
       if (this.#run === null) return;
       const [now, hasFiles] = [performance.now(), this.#parts.hasFiles()];
       this.#run = afterFiles(this.#run, now, hasFiles);
-      const move = quitAction(this.#run, waiting, now, hasFiles);
+      const move = quitAction(this.#run, waiting, now, hasFiles, wasUnsaved || this.#parts.hasUnsavedTyping());
       if (move.kind === 'quit') {
         this.#finish();
         return;

@@ -1,5 +1,14 @@
 <script lang="ts">
-  import { CloudAlert, HardDrive, Hourglass, LoaderCircle, Lock, MonitorSmartphone, ShieldCheck } from '@lucide/svelte';
+  import {
+    CloudAlert,
+    HardDrive,
+    Hourglass,
+    LoaderCircle,
+    Lock,
+    MonitorSmartphone,
+    Pencil,
+    ShieldCheck,
+  } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
   import { closingText } from '../../main/shared/phrases.ts';
   import { visible } from '../../main/shared/visible.ts';
@@ -18,9 +27,13 @@
     'here-only': HardDrive,
     alone: MonitorSmartphone,
     'read-only': Lock,
+    unsaved: Pencil,
+    lost: CloudAlert,
   };
-  const Icon = $derived(closing === undefined ? CloudAlert : icons[closing.verdict]);
-  const verdict = $derived(closing?.verdict ?? 'lost');
+  /** Unsaved typing replaces a yes. The member's other verdicts already say no, and name a more lasting cause. */
+  const isUnsaved = $derived(closing?.isSafe === true && app.unsavedTyping.isAny);
+  const verdict = $derived(isUnsaved ? 'unsaved' : (closing?.verdict ?? 'lost'));
+  const Icon = $derived(icons[verdict]);
 </script>
 
 <Popover.Root>
@@ -28,7 +41,7 @@
     <span class={['icon', verdict]}><Icon size={16} aria-hidden="true" /></span>
     <span class="words" role="status">
       <span class="first" data-testid="safety">
-        {closing === undefined ? t('stopped') : visible(closingText(closing).words)}
+        {closing === undefined ? t('stopped') : isUnsaved ? t('unsavedTyping') : visible(closingText(closing).words)}
       </span>
       <span class="second" data-testid="members-alive">
         {t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
@@ -52,6 +65,8 @@
         <p class="lost-words" data-testid="closing-lost">
           {t('stoppedHint')}
         </p>
+      {:else if isUnsaved}
+        <p class="lost-words" data-testid="closing-unsaved">{t('unsavedTypingHint')}</p>
       {:else}
         <ClosingCard {closing} />
       {/if}

@@ -38,6 +38,7 @@ export class Features {
     this.leftDrafts = new UnsavedDrafts(client);
     this.pairingHost = new PairingHost(client);
     this.closedEntries = new ClosedEntries(app.moves);
+    app.unsavedTyping.add({ isUnsaved: () => !this.closedEntries.isEmpty || this.leftDrafts.all.length > 0 });
     this.uploads = new Uploads({
       client,
       beginBucket: (bucket) => app.beginBucket(bucket),

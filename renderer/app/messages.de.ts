@@ -82,6 +82,8 @@ export default {
     tryAgainNow: 'Jetzt erneut versuchen',
     starting: 'Ringleaf wird gestartet',
 
+    unsavedTyping: 'Noch nicht gespeichert',
+    unsavedTypingHint: 'Noch nicht. Eine Eingabe ist nicht gespeichert und deshalb nur ein Entwurf auf diesem Gerät.',
     safeToClose: 'Kann dieses Gerät ausgeschaltet werden?',
     stopped: 'Ringleaf läuft nicht',
     devicesOnline: `{ $count ->

@@ -75,6 +75,8 @@ export const t = translator('app', {
   tryAgainNow: 'Try again now',
   starting: 'Starting Ringleaf',
 
+  unsavedTyping: 'Not saved yet',
+  unsavedTypingHint: 'Not yet. Something that was typed here is not saved, so it is only a draft on this device.',
   safeToClose: 'Safe to close this device?',
   stopped: 'Ringleaf has stopped',
   devicesOnline: `{ $count ->

@@ -28,6 +28,7 @@ import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
 import { Router } from './router.svelte.ts';
 import { Theme } from '../ui/theme.svelte.ts';
+import { UnsavedTyping } from './unsaved-typing.svelte.ts';
 import { WindowPresence } from '../client/window-presence.ts';
 import { t } from './messages.ts';
 
@@ -80,9 +81,11 @@ export class App {
   readonly firstPage = new FirstPage();
   readonly readAhead = new ReadAhead();
   readonly recent = new RecentPages(window.localStorage);
+  readonly unsavedTyping = new UnsavedTyping();
   readonly desktop = new Desktop(
     this.overlays,
     this.actions,
+    this.unsavedTyping,
     () => ('bucket' in this.router.route ? this.router.route.bucket : undefined) ?? this.buckets?.[0] ?? '',
   );
 

@@ -2,6 +2,7 @@
 import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
+import type { UnsavedTyping } from './unsaved-typing.svelte.ts';
 import type { LanguageChoice } from '../../main/shared/i18n/languages.ts';
 
 export type Switch = 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling';
@@ -14,16 +15,20 @@ export class Desktop {
   readonly isAvailable = window.ringleaf?.desktop === true;
 
   /** @param folder Returns the open folder, in which the menu's "New note" creates the note. */
-  constructor(overlays: Overlays, actions: Pick<Actions, 'print'>, folder: () => string) {
+  constructor(overlays: Overlays, actions: Pick<Actions, 'print'>, typing: UnsavedTyping, folder: () => string) {
     if (!this.isAvailable) return;
     window.addEventListener('message', (event: MessageEvent<unknown>) => {
       if (event.source !== window || !isFromShell(event.data)) return;
       if (event.data.type === 'ringleaf-desktop-state') this.state = event.data.detail as DesktopState;
       else if (event.data.detail === 'new-key') overlays.showNewKey(folder());
       else if (event.data.detail === 'print') actions.print();
-      else overlays.show(event.data.detail as Exclude<DesktopCommand, 'print'>);
+      else if (event.data.detail === 'save-typing') typing.saveAll();
+      else overlays.show(event.data.detail as Exclude<DesktopCommand, 'print' | 'save-typing'>);
     });
     this.send({ type: 'state' });
+    $effect.root(() => {
+      $effect(() => this.send({ type: 'typing', isUnsaved: typing.isAny }));
+    });
   }
 
   set(name: Switch, on: boolean): void {

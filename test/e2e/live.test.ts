@@ -92,6 +92,58 @@ test('LV-2 two people write in one note and both see everything', TIMEOUT, async
   for (const opened of windows) await close(opened);
 });
 
+test('LV-61 two people type at the end of one line, and their saves cross', TIMEOUT, async () => {
+  await write('short', 'Shopping:');
+  const windows = await openBoth('short');
+  const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
+  for (const page of [anna, ben]) await typeAfter(page, 'Shopping:', '');
+  await anna.locator('.cm-their-cursor').waitFor({ state: 'attached' });
+  await ben.locator('.cm-their-cursor').waitFor({ state: 'attached' });
+  const type = async (page: Page, words: readonly string[]): Promise<void> => {
+    for (const word of words) {
+      await page.keyboard.type(` ${word}`, { delay: 30 });
+      await page.keyboard.press('Control+s');
+    }
+  };
+  const texts = [
+    ['milk', 'and', 'a', 'melon'],
+    ['bread', 'or', 'a', 'bun'],
+  ] as const;
+  await Promise.all([type(anna, texts[0]), type(ben, texts[1])]);
+  await soon(async () => {
+    const stored = await valueOf('short');
+    assert.match(stored, /^Shopping: (milk and a melon bread or a bun|bread or a bun milk and a melon)$/);
+    for (const page of [anna, ben]) {
+      assert.equal((await page.getByTestId('editor-text').textContent())?.replaceAll('\u200b', ''), stored);
+      assert.equal(await page.getByTestId('changed-elsewhere').count(), 0);
+    }
+  });
+  for (const opened of windows) await close(opened);
+});
+
+test('TS-150 unsaved typing is never safe to close', TIMEOUT, async () => {
+  await write('draft.json', '[1]', 'application/json');
+  await write('beside', NOTE);
+  const opened = await stage.open('#/keys/desk/draft.json');
+  const { page } = opened;
+  const safety = (words: string): Promise<void> => page.getByTestId('safety').filter({ hasText: words }).waitFor();
+  await safety('Safe to close');
+  // Invalid JSON is never saved.
+  await typeAfter(page, '[1]', ',');
+  await safety('Not saved yet');
+  await goTo(page, '#/keys/desk/beside');
+  await page.getByTestId('editor-text').getByText('Mon: boiler').waitFor();
+  await page.getByTestId('status-footer').click();
+  await page.getByTestId('closing-unsaved').waitFor();
+  await screenshotThemes(page, 'unsaved-typing');
+  await page.keyboard.press('Escape');
+  await goTo(page, '#/keys/desk/draft.json');
+  await typeAfter(page, '[1],', '');
+  await page.keyboard.press('Backspace');
+  await safety('Safe to close');
+  await close(opened);
+});
+
 test('LV-40 each sees what the other types before it is saved', TIMEOUT, async () => {
   // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');

@@ -28,6 +28,7 @@
   const panes = getPanes();
   const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
   onDestroy(() => entry.close());
+  $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
   let showHistory = $state(false);
   const fileArea = () => import('../files/FileArea.svelte');
   let body = $state<EntryBody>();

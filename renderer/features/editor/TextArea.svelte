@@ -127,12 +127,8 @@
     else untrack(() => begin(code));
     $effect(() => {
       const language = languageOf(entry.contentType);
-      editor?.show({
-        text: entry.text,
-        language,
-        readOnly: entry.readOnly,
-        page: language === 'markdown' && note.isPage ? page : null,
-      });
+      const shownPage = language === 'markdown' && note.isPage ? page : null;
+      editor?.show({ text: entry.text, language, readOnly: entry.readOnly, page: shownPage }, live.remoteEdit);
     });
     $effect(() => editor?.markError(faultAt));
     $effect(() =>

@@ -7,6 +7,7 @@ import type { Draft } from './drafts.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { Moves, OpenText } from '../../context/moves.svelte.ts';
 import { createContext } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 
 export interface ClosedEntry {
   readonly entry: OpenText;
@@ -17,10 +18,14 @@ export interface ClosedEntry {
 
 export class ClosedEntries {
   readonly #moves: Pick<Moves, 'hold'>;
-  readonly #all = new Map<string, { readonly closed: ClosedEntry; readonly release: () => void }>();
+  readonly #all = new SvelteMap<string, { readonly closed: ClosedEntry; readonly release: () => void }>();
 
   constructor(moves: Pick<Moves, 'hold'>) {
     this.#moves = moves;
+  }
+
+  get isEmpty(): boolean {
+    return this.#all.size === 0;
   }
 
   add(closed: ClosedEntry): void {

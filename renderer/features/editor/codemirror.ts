@@ -34,7 +34,7 @@ import { tags } from '@lezer/highlight';
 import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
 import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
-import { shownOffset, shownSplices, toStored, toShown } from '../text/line-endings.ts';
+import { shownOffset, shownSplices, toStored, toShown, type KnownEdit } from '../text/line-endings.ts';
 import FindBar from './FindBar.svelte';
 import { firstMatchOf, TextFind } from './text-find.svelte.ts';
 import { markdownSupport } from '../notes/editor-syntax.ts';
@@ -100,7 +100,8 @@ export class TextEditor {
     });
   }
 
-  show(next: TextEditorState): void {
+  /** @param edit The remote edit that probably caused the new text. */
+  show(next: TextEditorState, edit?: KnownEdit): void {
     if (next.language !== this.#shown.language || next.page !== this.#shown.page) {
       // A pending completion would access the extension that is being removed.
       closeCompletion(this.#view);
@@ -116,7 +117,7 @@ export class TextEditor {
     this.#shown = next;
     if (next.text === before) return;
     const { state } = this.#view;
-    const changes = state.changes([...shownSplices(this.#text(), toShown(next.text))]);
+    const changes = state.changes([...shownSplices(this.#text(), toShown(next.text), edit)]);
     this.#reportsEdits = false;
     this.#view.dispatch({ changes, selection: mapSelection(state, changes) });
     this.#reportsEdits = true;

@@ -29,7 +29,7 @@ export class EntrySaving {
   lastSave: Promise<void> | undefined;
   /** A save that got no reply, but may have arrived. */
   unconfirmed: TypedText | null = null;
-  /** Whether a new key is saved even if its text is unchanged. */
+  /** Whether the text is saved even if it is unchanged, to create a key or to replace joined siblings. */
   mustExist = false;
   /** Whether there are edits to save automatically. A restored draft is dirty, but waits for the next edit. */
   needsSave = $state(false);
@@ -71,6 +71,13 @@ export class EntrySaving {
   onMerged(): void {
     if (this.#autosave.takeTurn()) this.#autosave.now();
     else this.scheduleSoon();
+  }
+
+  /** Call after siblings were joined. The other windows wait for this save. */
+  onJoined(): void {
+    this.mustExist = true;
+    this.needsSave = true;
+    this.#autosave.now();
   }
 
   /** Call when the unconfirmed save turns out to have arrived. Later edits are saved on top of it. */
@@ -122,7 +129,8 @@ export class EntrySaving {
     this.jsonError = null;
   }
 
-  async autosave(): Promise<void> {
+  /** @param isUrgent Whether to save without waiting for another window's turn. */
+  async autosave(isUrgent = false): Promise<void> {
     const { merge, isClosed, collaborators } = this.#context;
     const { remoteVersion } = this.#text;
     if (!this.needsSave || this.isRunning || this.#autosave.isSuspended) return;
@@ -130,7 +138,8 @@ export class EntrySaving {
     // both versions.
     if (remoteVersion !== null && !merge(remoteVersion) && isClosed()) this.#text.keepMine();
     if (!this.canAutosave) return;
-    if (this.#text.dirty && this.#autosave.shouldYield(collaborators()?.otherSavesFirst === true))
+    const mayWait = !isUrgent && !this.mustExist;
+    if (this.#text.dirty && this.#autosave.shouldYield(mayWait && collaborators()?.otherSavesFirst === true))
       return this.#autosave.soon();
     if (this.#isUnsaved) await this.#start();
     else this.needsSave = false;
@@ -207,13 +216,14 @@ export class EntrySaving {
   }
 
   async #write(): Promise<void> {
-    const { app, name, onWritten, onReadBack } = this.#context;
+    const { app, name, collaborators, onWritten, onReadBack } = this.#context;
     const { text, value, contentType, read } = this.#text;
     const context = read?.context ?? '';
     const put = { ...name(), value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
     this.runningText = text;
     this.unconfirmed = { text, contentType };
     this.#text.body.markSaving();
+    collaborators()?.update();
     try {
       // Turns on automatic merging for a new bucket. If that fails, its conflicts are left to people.
       if (context === '') await app.beginBucket(put.bucket).catch(() => undefined);

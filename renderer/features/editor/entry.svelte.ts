@@ -140,8 +140,7 @@ export class Entry {
   /** Call when the page is hidden or unloaded. Stores the draft first, in case the save does not arrive. */
   flush(): void {
     this.draft.flush();
-    this.collaborators = null;
-    void this.#saving.autosave();
+    void this.#saving.autosave(true);
   }
 
   get bucket(): string {

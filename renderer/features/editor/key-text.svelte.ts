@@ -4,19 +4,25 @@ import { essenceOf, guessContentType } from '../../../main/shared/content-type.t
 import { NOTHING_READ } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { EditedText } from '../text/edited-text.svelte.ts';
-import { mergeValue, mergeText } from '../text/merge-text.ts';
+import { mergeValue, mergeText, type Sides } from '../text/merge-text.ts';
 import type { Draft, InvalidInput } from './drafts.ts';
 import { splitBom } from './was-saved.ts';
 
 /** The other windows that have the key open, as far as they affect saving. */
 export interface Collaborators {
-  /** Whether another window edits the same line and has the right to save first. */
+  /** Whether another window has the right to save first, because it edits the same line or joins siblings. */
   readonly otherSavesFirst: boolean;
+  /** Publishes the current state. Call before a save is sent, so that other windows recognize it. */
+  update(): void;
   /**
-   * Merges two edits of one line as both screens showed them. Returns `undefined` if this window and window `by` were
-   * not sharing their typing.
+   * Merges a remote version into the local edits. Two edits of one line are merged as both screens showed them, if
+   * both were published. Returns `undefined` for a conflict.
    */
-  interleave(by: string, common: string, mine: string, theirs: string): string | undefined;
+  merge(version: Pick<Sibling, 'writtenBy' | 'origin'>, sides: Sides): string | undefined;
+  /** Joins siblings that windows saved at the same time. Returns `undefined` if this window cannot or need not. */
+  join(read: ReadResult): Sibling | undefined;
+  /** Whether another window is about to join these siblings. The key is refreshed if that does not happen. */
+  awaitJoin(read: ReadResult): boolean;
 }
 
 export type TypedText = Pick<Draft, 'text' | 'contentType'>;
@@ -132,25 +138,28 @@ export class KeyText {
     return false;
   }
 
-  /** Merges a newer version into the text. @returns false if it is not a single text, or conflicts with the edits. */
+  /**
+   * Merges a newer version into the text. Joined siblings count as one version, and the next save replaces them.
+   * @returns false if `read` is not a single text, or conflicts with the edits.
+   */
   merge(read: ReadResult, collaborators: Collaborators | null): boolean {
-    const [only, ...others] = read.siblings;
-    if (only === undefined || others.length > 0 || this.binary) return false;
+    const only = read.siblings.length > 1 ? collaborators?.join(read) : read.siblings[0];
+    if (only === undefined || this.binary) return false;
     const remote = asText(only);
     if (remote.value === null || remote.encoding !== 'utf8') return false;
     const [bom, theirs] = splitBom(remote.value);
     const contentType = mergeValue(this.#savedType, this.contentType, remote.contentType);
     if (contentType === undefined) return false;
     const { savedText: common, text: mine } = this;
-    const merged =
-      mergeText({ common, mine, theirs, contentType }) ??
-      collaborators?.interleave(only.writtenBy, common, mine, theirs);
+    const sides = { common, mine, theirs, contentType };
+    const merged = collaborators === null ? mergeText(sides) : collaborators.merge(only, sides);
     if (merged === undefined) return false;
     this.body.receive({ common, theirs, contentType }, merged);
     this.#bom = bom;
     this.contentType = contentType;
     this.setBase({ text: theirs, contentType: remote.contentType });
-    this.#advanceTo(read);
+    if (read.siblings.length > 1) for (const { dot } of read.siblings) this.#replaced.add(dot);
+    this.#advanceTo({ ...read, siblings: [only] });
     return true;
   }
 
@@ -182,7 +191,7 @@ export class KeyText {
 
   /** Stores a newer read of the same versions, which may include more replicas' replies. */
   confirm(read: ReadResult): void {
-    this.read = read;
+    if (!this.isStale(read)) this.read = read;
   }
 
   setBase({ text, contentType }: TypedText): void {

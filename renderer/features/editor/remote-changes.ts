@@ -54,9 +54,9 @@ export class RemoteChanges {
 
   /** Merges or shows a newer version if possible, and otherwise leaves the decision to the user. */
   apply(read: ReadResult): void {
-    const { text, isClosed } = this.#context;
+    const { text, isClosed, collaborators } = this.#context;
     // If the editor is closed, the user cannot resolve a conflict; the edits are saved as a sibling.
-    if (this.merge(read) || isClosed()) return;
+    if (this.merge(read) || isClosed() || collaborators()?.awaitJoin(read) === true) return;
     if (text.canShow(read)) this.show(read);
     else if (!text.isDecided(read)) text.setRemoteVersion(read);
   }
@@ -66,7 +66,10 @@ export class RemoteChanges {
     const { text, copies, saving, draft, collaborators, onAllSaved } = this.#context;
     if (!text.merge(read, collaborators())) return false;
     copies.set(null);
-    if (text.dirty) {
+    if (read.siblings.length > 1) {
+      draft.storeSoon();
+      saving.onJoined();
+    } else if (text.dirty) {
       draft.storeSoon();
       saving.onMerged();
     } else {

@@ -7,6 +7,7 @@
  *     a sentence    changed at both ends    both changes are kept
  */
 import type { TypedSplice } from '../../../main/contract/index.ts';
+import { languageOf } from '../../../main/shared/content-type.ts';
 import { isProse } from '../../../main/shared/merge/auto-merge.ts';
 import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
 import { modelOf, textOf } from '../../../main/shared/merge/merge-model.ts';
@@ -18,34 +19,40 @@ import { applySplices, typedSplices } from './unsaved.ts';
 /** A shorter text may be a name, an address or an amount. */
 const SENTENCE_WORDS_MIN = 5;
 
-/**
- * @param isFirst Whether the remote insertion comes first when both sides insert at the same offset.
- * @returns `undefined` for a conflict.
- */
-export function interleave(
-  { common, mine, theirs, contentType }: Sides,
-  isJson: boolean,
-  isFirst: boolean,
-): string | undefined {
-  if (isJson) return interleaveJson(common, mine, theirs);
-  const isNote = isProse(contentType) && (isSentence(common) || common.trim().includes('\n'));
-  return isNote ? interleaveText(common, mine, theirs, isFirst) : undefined;
+/** Each side's edits of the common text. A window knows them more exactly than a diff does. */
+export interface Typed {
+  readonly own: readonly TypedSplice[];
+  readonly others: readonly TypedSplice[];
+  /** Whether the remote insertion comes first when both sides insert at the same offset. */
+  readonly isFirst: boolean;
 }
 
-function interleaveText(common: string, mine: string, theirs: string, isFirst: boolean): string {
-  const own = typedSplices(common, mine);
+/** Returns `undefined` for a conflict. */
+export function interleave(sides: Sides, typed: Typed = diffed(sides)): string | undefined {
+  const { common, mine, theirs, contentType } = sides;
+  const language = languageOf(contentType);
+  if (language === 'json') return interleaveJson(common, mine, theirs);
+  // A short plain text may be a program's value, such as a number.
+  const isNote =
+    language === 'markdown' || (isProse(contentType) && (isSentence(common) || common.trim().includes('\n')));
+  return isNote ? applySplices(mine, remoteSplices(typed)) : undefined;
+}
+
+/** The remote edits as splices of the local text. */
+export function remoteSplices({ own, others, isFirst }: Typed): readonly TypedSplice[] {
   // Apply identical edits once: if both change 10 to 9, the result is not 99.
-  const others = typedSplices(common, theirs).filter(
+  const distinct = others.filter(
     (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
   );
-  return applySplices(
-    mine,
-    rebase(
-      others.map((splice) => ({ ...splice, cursor: null })),
-      own,
-      isFirst,
-    ),
+  return rebase(
+    distinct.map((splice) => ({ ...splice, cursor: null })),
+    own,
+    isFirst,
   );
+}
+
+function diffed({ common, mine, theirs }: Omit<Sides, 'contentType'>): Typed {
+  return { own: typedSplices(common, mine), others: typedSplices(common, theirs), isFirst: false };
 }
 
 function interleaveJson(common: string, mine: string, theirs: string): string | undefined {
@@ -66,9 +73,9 @@ function interleaveCell({ base, cells: [mine, theirs] }: Decision): Cell | undef
     cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
   );
   if (before === undefined || own === undefined || other === undefined || !isSentence(before)) return undefined;
-  const splices = typedSplices(before, other);
-  const isApart = typedSplices(before, own).every((one) => splices.every((two) => hasWordBetween(before, one, two)));
-  return isApart ? cellOf(interleaveText(before, own, other, false)) : undefined;
+  const typed = diffed({ common: before, mine: own, theirs: other });
+  const isApart = typed.own.every((one) => typed.others.every((two) => hasWordBetween(before, one, two)));
+  return isApart ? cellOf(applySplices(own, remoteSplices(typed))) : undefined;
 }
 
 function isSentence(text: string): boolean {
@@ -88,9 +95,8 @@ function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boole
 export function needsTurns(
   { common, mine, contentType }: Omit<Sides, 'theirs'>,
   splices: readonly TypedSplice[],
-  isJson: boolean,
 ): boolean {
   if (splices.length === 0) return false;
   const sides = { common, mine, theirs: applySplices(common, splices), contentType };
-  return mergeText(sides) === undefined && interleave(sides, isJson, true) !== undefined;
+  return mergeText(sides) === undefined && interleave(sides) !== undefined;
 }

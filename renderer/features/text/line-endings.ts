@@ -3,9 +3,16 @@
  * Edits are mapped onto the stored text, so untouched line endings are preserved.
  */
 import { changesOf, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
-import { splicesBetween } from '../../../main/shared/merge/difference.ts';
+import { applySplices } from './unsaved.ts';
+import { wordSplices } from './word-splices.ts';
 
 const BREAK = /\r\n?|\n/g;
+
+/** Splices, and the text that they apply to. */
+export interface KnownEdit {
+  readonly before: string;
+  readonly splices: readonly Splice[];
+}
 
 export function toShown(kept: string): string {
   return kept.includes('\r') ? kept.replaceAll(BREAK, '\n') : kept;
@@ -30,10 +37,12 @@ export function toStored(kept: string, splices: readonly Splice[]): Changes {
 /**
  * The splices that update the editor's text. A merge can add a line break after the last line. A plain line diff would
  * then replace that line, and move a cursor in it to the next line.
+ * @param known Used if it leads from `before` to `after`, because a diff cannot tell where repeated letters were typed.
  */
-export function shownSplices(before: string, after: string): readonly Splice[] {
-  if (before === '' || before.endsWith('\n') || !after.endsWith('\n')) return splicesBetween(before, after);
-  return [...splicesBetween(before, after.slice(0, -1)), { from: before.length, to: before.length, insert: '\n' }];
+export function shownSplices(before: string, after: string, known?: KnownEdit): readonly Splice[] {
+  if (known?.before === before && applySplices(before, known.splices) === after) return known.splices;
+  if (before === '' || before.endsWith('\n') || !after.endsWith('\n')) return wordSplices(before, after);
+  return [...wordSplices(before, after.slice(0, -1)), { from: before.length, to: before.length, insert: '\n' }];
 }
 
 /** Maps an offset in the stored text to the editor's text. */

@@ -27,6 +27,8 @@ interface TypingView {
   readonly keepAlive: () => void;
   /** Called after a window has joined, typed or left. */
   readonly onChange?: (before: readonly TypingWindow[]) => void;
+  /** Called after a reconnect, before `keepAlive`. */
+  readonly onReconnect?: () => void;
 }
 
 export class TypingChannel {
@@ -51,6 +53,7 @@ export class TypingChannel {
       ports.onReconnect(() => {
         // The member has forgotten this window, and events were missed.
         this.#others = [];
+        view.onReconnect?.();
         view.keepAlive();
       }),
     ];
@@ -104,6 +107,6 @@ export class TypingChannel {
   }
 }
 
-export function idOf({ key, window }: WindowKey): string {
+function idOf({ key, window }: WindowKey): string {
   return JSON.stringify([key, window]);
 }

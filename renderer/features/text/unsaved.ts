@@ -9,10 +9,10 @@
  */
 import type { TypedSplice, TypingWindow, Unsaved } from '../../../main/contract/index.ts';
 import { trimmed } from '../../../main/shared/merge/changes.ts';
-import { splicesBetween } from '../../../main/shared/merge/difference.ts';
 import { fingerprint } from '../../client/fingerprint.ts';
 import type { OtherText } from './form-marks.ts';
 import { rebase, withCursor, type Piece } from './rebase.ts';
+import { wordSplices } from './word-splices.ts';
 
 export interface SavedText {
   readonly text: string;
@@ -20,6 +20,8 @@ export interface SavedText {
   /** The member who wrote this version; `null` for a merge or if unknown. */
   readonly by: string | null;
 }
+
+export type Typist = Pick<TypingWindow, 'member' | 'window'>;
 
 /** Longer texts are too slow to diff at every keystroke. */
 const TEXT_CHARS_MAX = 200_000;
@@ -44,7 +46,7 @@ export function unsavedOf(text: string, saved: readonly SavedText[], self: strin
   const end = saved.findIndex(({ by }) => by !== self);
   const over = saved
     .slice(0, end < 0 ? saved.length : end + 1)
-    .map((one) => ({ saved: one.fingerprint, splices: typedSplices(one.text, text) }));
+    .map((one) => ({ saved: one.fingerprint, splices: typedSplices(one.text, text, cursor) }));
   const told = over.filter(
     ({ splices }) =>
       splices.length <= SPLICES_MAX &&
@@ -53,17 +55,34 @@ export function unsavedOf(text: string, saved: readonly SavedText[], self: strin
   return told.length === 0 ? NOTHING_TYPED : { over: told, cursor };
 }
 
-/** Trims the common prefix and suffix before diffing, since typing usually changes one place. */
-export function typedSplices(before: string, after: string): readonly TypedSplice[] {
+/**
+ * Trims the common prefix and suffix before diffing, since typing usually changes one place.
+ * @param cursor The offset in `after`. An insertion that fits several offsets, such as ` a` before ` and`, ends there.
+ */
+export function typedSplices(before: string, after: string, cursor: number | null = null): readonly TypedSplice[] {
   if (before === after) return [];
   const whole = trimmed(before, { from: 0, to: before.length, insert: after });
-  if (whole.from === whole.to || whole.insert === '') return [whole];
   const { from } = whole;
-  return splicesBetween(before.slice(from, whole.to), whole.insert).map((one) => ({
+  if (whole.insert === '') return [whole];
+  if (from === whole.to) {
+    const start = (cursor ?? 0) - whole.insert.length;
+    const fits = start >= 0 && start < from && before.slice(start) === after.slice(start + whole.insert.length);
+    return [fits ? { from: start, to: start, insert: after.slice(start, start + whole.insert.length) } : whole];
+  }
+  return wordSplices(before.slice(from, whole.to), whole.insert).map((one) => ({
     from: from + one.from,
     to: from + one.to,
     insert: one.insert,
   }));
+}
+
+/**
+ * Orders two windows' insertions at one offset. The author of the saved text goes first, because that person may be in
+ * the middle of a word. Otherwise the lower window id does.
+ */
+export function goesFirst(one: Typist, other: Typist, author: string | null): boolean {
+  const isAuthor = one.member === author;
+  return isAuthor === (other.member === author) ? one.window < other.window : isAuthor;
 }
 
 /** Rebases a window's typing onto the newest saved text. The result is empty if none of its bases is known here. */
@@ -89,23 +108,6 @@ export function textsOf(saved: readonly SavedText[], windows: readonly TypingWin
     const pieces = rebaseTyping(saved, unsaved, member);
     return pieces.length === 0 ? [] : [{ member, text: applySplices(text, pieces), cursor: cursorAfter(pieces) }];
   });
-}
-
-/**
- * Whether one of a window's messages described exactly `text`. If not, the save came from a script or another window,
- * and was not seen being typed.
- */
-export function wasPublished(text: string, saved: readonly SavedText[], told: readonly Unsaved[]): boolean {
-  return told.some(({ over }) =>
-    over.some(({ saved: print, splices }) => {
-      const before = saved.find((one) => one.fingerprint === print)?.text;
-      const length = splices.reduce(
-        (sum, { from, to, insert }) => sum + insert.length - (to - from),
-        before?.length ?? 0,
-      );
-      return before !== undefined && length === text.length && applySplices(before, splices) === text;
-    }),
-  );
 }
 
 export function applySplices(text: string, splices: readonly TypedSplice[]): string {

@@ -88,6 +88,8 @@ export class TableSession {
     page.addEventListener('pagehide', onPageHide);
     const unsubscribe = app.onReconnect(() => editing.retry());
 
+    $effect(() => app.unsavedTyping.add({ isUnsaved: () => !editing.isSettled, save: () => void editing.commit() }));
+
     const isLoaded = $derived(!table.loading && table.error === null);
     let isRestored = false;
     $effect(() => {

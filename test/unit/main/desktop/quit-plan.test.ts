@@ -100,6 +100,16 @@ test('DM-23 file transfers delay quitting and are shown', () => {
   assert.equal(quitAction(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
 });
 
+test('TS-151 quitting waits for unsaved typing, and says why', () => {
+  const run = beginQuit(0, true);
+  assert.equal(quitAction(run, SAFE, 0, false, true).kind, 'wait');
+  const move = quitAction(run, SAFE, SILENT_MS, false, true);
+  assert.ok(move.kind === 'show');
+  assert.match(`${move.words}: ${move.detail}`, /^Your typing is not saved yet: .* within 20 seconds/);
+  assert.equal(quitAction(run, SAFE, QUIT_DEADLINE_MS, false, true).kind, 'quit');
+  assert.equal(quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind, 'wait', 'after SIGTERM');
+});
+
 test('DM-23 the short deadline applies once file transfers end', () => {
   const run = afterFiles(beginQuit(0, true, true), 1_000, false);
   assert.deepEqual(quitAction(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });

@@ -138,3 +138,10 @@ test('DM-1 the tray follows the system language, including the member’s phrase
   const facts = factsOf({ phase: 'running', status, conflicts: 1, safeModeReason: null });
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });
+
+test('TS-151 the tray names unsaved typing, and closing the window waits for it', () => {
+  for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }])
+    assert.equal(stateText({ ...facts, hasUnsavedTyping: true }), 'Your typing is not saved yet');
+  const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: false };
+  assert.equal(closeAction({ ...facts, hasUnsavedTyping: true }), 'quit');
+});

@@ -38,12 +38,18 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
     current: null,
     contentType: 'text/markdown',
     draftRestored: false,
+    remoteVersion: null,
   };
   const live = new LiveTyping(app as unknown as App, entry as unknown as Entry);
   context.after(() => live.close());
   live.update();
   const say = (key: string, unsaved: TypingWindow['unsaved'] | null): void =>
     handlers.event({ type: 'typing', bucket: 'b', key, member: 'ben', window: 'w', unsaved });
+  const merge = (theirs: string): string | undefined =>
+    live.merge(
+      { writtenBy: 'ben' },
+      { common: entry.savedText, mine: entry.text, theirs, contentType: 'text/markdown' },
+    );
   /** Ben types and saves a word in the line that Anna writes in. */
   const joined = (): string | undefined => {
     const { savedText } = entry;
@@ -53,7 +59,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
         over: [{ saved: fingerprint(savedText), splices: [{ from: end, to: end, insert: ' evening' }] }],
         cursor: null,
       });
-    return live.interleave('ben', savedText, entry.text, `${savedText} evening`);
+    return merge(`${savedText} evening`);
   };
   const reconnect = async (): Promise<void> => {
     handlers.reconnect();
@@ -65,7 +71,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
     [entry.savedText, entry.savingText] = [entry.text, null];
     live.update();
   };
-  return { entry, live, say, joined, reconnect, save, told: () => last };
+  return { entry, live, say, merge, joined, reconnect, save, told: () => last };
 }
 
 test('LV-43 edits made while disconnected are never interleaved', async (context) => {
@@ -87,27 +93,23 @@ test('LV-43 edits made while disconnected are never interleaved', async (context
   assert.equal(joined(), undefined, 'a draft of an earlier day');
 });
 
-test('LV-43 a window that rejoins has not seen the edits made meanwhile', (context) => {
-  const { entry, live, say, joined } = openNote(context, []);
-  say('k', NOTHING);
+test('LV-43 edits made while disconnected are not published, nor is their save', async (context) => {
+  const { entry, live, reconnect, save, told } = openNote(context, [BEN]);
   entry.text = `${COMMON} morning`;
   live.update();
-  assert.notEqual(joined(), undefined);
-  say('k', null);
-  say('k', NOTHING);
-  assert.equal(joined(), undefined);
+  await reconnect();
+  assert.deepEqual(JSON.parse(told()), NOTHING);
+  save();
+  await reconnect();
+  assert.deepEqual(JSON.parse(told()), { over: [{ saved: fingerprint(entry.text), splices: [] }], cursor: null });
 });
 
 test('LV-43 a save that no window published is not interleaved', (context) => {
-  const { entry, live, say, joined } = openNote(context, []);
+  const { entry, live, say, merge, joined } = openNote(context, []);
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
   live.update();
-  assert.equal(
-    live.interleave('ben', COMMON, entry.text, `${COMMON} evening`),
-    undefined,
-    'the window of Ben has shown nothing of it',
-  );
+  assert.equal(merge(`${COMMON} evening`), undefined, 'the window of Ben has shown nothing of it');
   assert.notEqual(joined(), undefined);
 });
 

@@ -169,11 +169,12 @@ test('LV-45 two windows of one member are shown as one line', () => {
 
 const wovenField = (before: string, mine: string, theirs: string): string | undefined => {
   const [common, ...sides] = [before, mine, theirs].map((note) => JSON.stringify({ note }));
-  const text = interleave(
-    { common: common ?? '', mine: sides[0] ?? '', theirs: sides[1] ?? '', contentType: 'application/json' },
-    true,
-    true,
-  );
+  const text = interleave({
+    common: common ?? '',
+    mine: sides[0] ?? '',
+    theirs: sides[1] ?? '',
+    contentType: 'application/json',
+  });
   return text === undefined ? undefined : fieldsOf(text)[0]?.text;
 };
 
@@ -235,7 +236,7 @@ test('LV-43 an interleaved field contains no invented word', () => {
 
 test('LV-43 a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
-    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType }, false, false);
+    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType });
   assert.equal(join('text/plain', '4711'), undefined);
   assert.equal(join('text/csv', 'name,shelf\nlamp,2'), undefined);
   assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');

@@ -11,6 +11,7 @@ import {
   unsavedOf,
   withSaved,
   type SavedText,
+  type Typist,
 } from '../../../../../renderer/features/text/unsaved.ts';
 
 const SEED = { seed: 20_261_221 };
@@ -35,6 +36,7 @@ function seen(text: string, marks: readonly Mark[]): string {
   return shown;
 }
 
+const typist = (name: string): Typist => ({ member: name, window: name });
 const savedAs = (text: string): readonly SavedText[] => withSaved([], text, null);
 const window = (
   name: string,
@@ -68,7 +70,7 @@ test('LV-40 all windows see the same text, whatever each has typed', () => {
           texts[index] ?? '',
           saved,
           windows.filter((one) => one.window !== name),
-          name,
+          typist(name),
         );
         assert.equal(seen(texts[index] ?? '', marks), whole, name);
       }
@@ -83,17 +85,25 @@ test('LV-40 during a save nothing is seen twice or missed', () => {
   const anna = withSaved(begun, second, 'anna');
   const ben = 'one\n\ntwo BEN\n';
   const both = 'one ANNA is\n\ntwo BEN\n';
-  assert.equal(seen(ben, marksOf(ben, begun, [window('anna', third, anna)], 'ben')), both, 'Ben has not read it yet');
+  assert.equal(
+    seen(ben, marksOf(ben, begun, [window('anna', third, anna)], typist('ben'))),
+    both,
+    'Ben has not read it yet',
+  );
   const read = withSaved(begun, second, 'anna');
   const joined = 'one ANNA\n\ntwo BEN\n';
-  assert.equal(seen(joined, marksOf(joined, read, [window('anna', third, anna)], 'ben')), both, 'Ben has read it');
   assert.equal(
-    seen(joined, marksOf(joined, read, [window('anna', third, begun)], 'ben')),
+    seen(joined, marksOf(joined, read, [window('anna', third, anna)], typist('ben'))),
+    both,
+    'Ben has read it',
+  );
+  assert.equal(
+    seen(joined, marksOf(joined, read, [window('anna', third, begun)], typist('ben'))),
     joined,
     'what Anna told before is not shown again',
   );
   assert.equal(
-    seen(third, marksOf(third, anna, [window('ben', ben, begun)], 'anna')),
+    seen(third, marksOf(third, anna, [window('ben', ben, begun)], typist('anna'))),
     both,
     'Anna sees what Ben types over the former text',
   );
@@ -102,20 +112,20 @@ test('LV-40 during a save nothing is seen twice or missed', () => {
 test('LV-40 a remote cursor is drawn where its owner sees it', () => {
   const saved = savedAs('one two');
   const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
-    marksOf(mine, saved, [window('ben', theirs, saved, cursor)], 'anna')
+    marksOf(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
       .filter((mark) => mark.cursor !== null)
       .map(({ from, insert, cursor: inside }) => [from, insert, inside]);
   assert.deepEqual(at('one two', 3), [[3, '', 0]]);
-  assert.deepEqual(at('one 12 two', 6), [[4, '12 ', 2]]);
+  assert.deepEqual(at('one 12 two', 6), [[3, ' 12', 3]]);
   assert.deepEqual(at('one 12 two', 9), [[6, '', 0]], 'behind what was put in');
   assert.deepEqual(at('one two', 7, 'ones two'), [[8, '', 0]], 'behind what was typed here');
   assert.deepEqual(at('two', 0), [[0, '', 0]], 'at what was cut out');
   assert.deepEqual(at('one two', 99), [[7, '', 0]], 'no further than the end');
   const since = withSaved(saved, 'so one two', 'cleo');
-  const marks = marksOf('so one two', since, [window('ben', 'one 12 two', saved, 6)], 'anna');
+  const marks = marksOf('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
   assert.deepEqual(
     marks.map(({ from, insert, cursor }) => [from, insert, cursor]),
-    [[7, '12 ', 2]],
+    [[6, ' 12', 3]],
     'over an earlier text',
   );
 });

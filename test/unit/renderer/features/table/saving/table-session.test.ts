@@ -32,6 +32,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     client: withMemberCalls({ rows, get, put: member.put }),
     copiesByDefault: 1,
     moves: { hold: () => () => undefined },
+    unsavedTyping: { add: () => () => undefined },
     onEvent: () => () => undefined,
     onReconnect,
   } as unknown as App;

@@ -1,0 +1,59 @@
+/**
+ * Joins saves of one line that crossed on the network. Members leave such siblings to people, but their writers saw
+ * each other's typing, so a window joins them as if they had been saved in turn.
+ */
+import type { ReadResult, Sibling, TypedSplice } from '../../../main/contract/index.ts';
+import { fingerprint } from '../../client/fingerprint.ts';
+import { interleave, remoteSplices } from './interleave.ts';
+import { mergeText } from './merge-text.ts';
+import type { PublishedSave } from './published.ts';
+import { applySplices, goesFirst, typedSplices } from './unsaved.ts';
+
+export interface JoinedSaves {
+  readonly text: string;
+  /** A sibling whose value is `text`. */
+  readonly version: Sibling;
+  /** The ids of the windows that saved the siblings. */
+  readonly writers: readonly string[];
+  /** The edits from the local saved text to `text`, if they are known exactly. */
+  readonly splices: readonly TypedSplice[] | undefined;
+}
+
+/**
+ * @param savedText The text on which the local edits are based.
+ * @returns `undefined` unless all siblings were published and their latest common version is known.
+ */
+export function joinSaves(
+  { siblings, base, baseIsOld }: ReadResult,
+  savedText: string,
+  findSave: (text: string, member: string) => PublishedSave | undefined,
+): JoinedSaves | undefined {
+  if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
+  const { value: common, contentType, writtenBy: author } = base;
+  const print = fingerprint(common);
+  const saves = siblings.flatMap((version) => {
+    const isPlain = version.origin === undefined && version.encoding === 'utf8' && version.contentType === contentType;
+    const { value: text } = version;
+    const save = isPlain && text !== null ? findSave(text, version.writtenBy) : undefined;
+    if (save === undefined || text === null) return [];
+    return [{ ...save, version, text, edits: save.splices.get(print) ?? typedSplices(common, text) }];
+  });
+  if (saves.length < siblings.length) return undefined;
+  const first = saves.find(({ text }) => text === savedText) ?? saves[0];
+  if (first === undefined) return undefined;
+  let [text, own] = [first.text, first.edits];
+  let splices: readonly TypedSplice[] = [];
+  for (const save of saves.filter((one) => one !== first)) {
+    const sides = { common, mine: text, theirs: save.text, contentType };
+    const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
+    const next = mergeText(sides) ?? interleave(sides, typed);
+    if (next === undefined) return undefined;
+    [text, own, splices] = [next, typedSplices(common, next), remoteSplices(typed)];
+  }
+  return {
+    text,
+    version: { ...first.version, value: text },
+    writers: saves.map(({ window }) => window),
+    splices: applySplices(savedText, splices) === text ? splices : undefined,
+  };
+}
