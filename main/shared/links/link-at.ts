@@ -32,7 +32,7 @@ export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
       target: text(target),
       from,
       to,
-      textFrom: textFrom < target.to ? textFrom : target.from,
+      textFrom: words !== null || textFrom < target.to ? textFrom : target.from,
       textTo: to - 2,
     };
   }

@@ -5,7 +5,15 @@
  * A parse assumes the labels of the previous tree, and starts again if it finds other labels. A note without
  * definitions is parsed once, and an edit that changes no label stays incremental.
  */
-import type { Input, Parser, ParseWrapper, PartialParse, SyntaxNode, Tree } from '@lezer/common';
+import {
+  NodeProp,
+  Tree,
+  type Input,
+  type Parser,
+  type ParseWrapper,
+  type PartialParse,
+  type SyntaxNode,
+} from '@lezer/common';
 import { BlockContext, InlineContext, type MarkdownConfig } from '@lezer/markdown';
 
 /** Maps each normalized label to its address as written. A footnote's label starts with `^` and has no address. */
@@ -16,15 +24,18 @@ const CLOSING = ']'.charCodeAt(0);
 /** CommonMark's limit. */
 const LABEL_CHARS_MAX = 999;
 
-/** The definitions of a finished tree, or those that the second parse of an input assumes. */
-const known = new WeakMap<Tree | Input, Definitions>();
+/** The top node of a tree carries its definitions. */
+const DEFINITIONS = new NodeProp<Definitions>({ perNode: true });
+
+/** The definitions that the first parse of an input found. */
+const foundBefore = new WeakMap<Input, Definitions>();
 /** The definitions that the running parse assumes. Lezer passes no such context to inline parsers. */
 let current = NONE;
 /** The definitions of the enclosing note while `parsePart` runs. */
 let inherited = NONE;
 
 export function definitionsOf(tree: Tree): Definitions {
-  return known.get(tree) ?? NONE;
+  return tree.prop(DEFINITIONS) ?? NONE;
 }
 
 /** Parses a part of a note, such as a table cell, with the note's definitions. */
@@ -82,9 +93,10 @@ function haveSameLabels(one: Definitions, other: Definitions): boolean {
   return one === other || (one.size === other.size && [...one.keys()].every((label) => other.has(label)));
 }
 
+/** Must be the innermost wrapper, because only the `BlockContext` knows the parser. */
 const withDefinitions: ParseWrapper = (inner, input, fragments, ranges) => {
-  if (!(inner instanceof BlockContext)) return inner;
-  const assumed = known.get(fragments[0]?.tree ?? input) ?? inherited;
+  if (!(inner instanceof BlockContext)) throw new Error('Configure the Markdown dialect before other wrappers.');
+  const assumed = fragments[0]?.tree.prop(DEFINITIONS) ?? foundBefore.get(input) ?? inherited;
   const reusable = fragments.filter(({ tree }) => haveSameLabels(definitionsOf(tree), assumed));
   if (reusable.length < fragments.length) return inner.parser.createParse(input, reusable, ranges);
   let parse: PartialParse = inner;
@@ -104,11 +116,9 @@ const withDefinitions: ParseWrapper = (inner, input, fragments, ranges) => {
       // A partial tree lacks the definitions after its end, so it can only add labels.
       const isPartial = inner.stoppedAt !== null && tree.length < input.length;
       const found = new Map([...(isPartial ? assumed : inherited), ...definitionsIn(tree, input)]);
-      if (haveSameLabels(found, assumed)) {
-        known.set(tree, found);
-        return tree;
-      }
-      known.set(input, found);
+      if (haveSameLabels(found, assumed))
+        return new Tree(tree.type, tree.children, tree.positions, tree.length, [[DEFINITIONS, found]]);
+      foundBefore.set(input, found);
       parse = inner.parser.createParse(input, [], ranges);
       if (inner.stoppedAt !== null) parse.stopAt(inner.stoppedAt);
       return null;

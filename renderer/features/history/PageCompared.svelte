@@ -87,6 +87,13 @@
     border-inline-start: 3px solid var(--line-strong);
     color: var(--text-muted);
   }
+  article :global(blockquote[data-tone] > :first-child) {
+    font-weight: 650;
+  }
+  article :global(mark) {
+    background: var(--highlight);
+    color: var(--text);
+  }
   article :global(:is(pre, code)) {
     padding: 0.125em 0.3em;
     border-radius: var(--radius-s);

@@ -29,7 +29,7 @@ function pictureOf({ target, in: [text] }: Piece, parts: DrawParts): HTMLElement
 }
 
 function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
-  const { tag, target, align, start, isDone, change } = piece;
+  const { tag, target, align, start, isDone, tone, hashtag, change } = piece;
   if (tag === 'img') return pictureOf(piece, parts);
   const element = document.createElement(tag);
   element.append(...draw(piece.in, parts));
@@ -37,6 +37,11 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   if (element instanceof HTMLAnchorElement && target !== undefined) parts.link(element, target);
   if (element instanceof HTMLOListElement && start !== undefined) element.start = start;
   if (align !== undefined && align !== null) element.style.textAlign = align;
+  if (tone !== undefined) element.dataset['tone'] = tone;
+  if (hashtag !== undefined) {
+    element.className = 'cm-tag';
+    element.dataset['tag'] = hashtag;
+  }
   if (isDone !== undefined) {
     element.dataset['done'] = String(isDone);
     element.prepend(isDone ? '☑ ' : '☐ ');

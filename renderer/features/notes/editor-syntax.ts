@@ -1,14 +1,17 @@
 /** Looks up links and pictures in the editor's syntax tree. */
-import { markdown } from '@codemirror/lang-markdown';
-import { syntaxTree, type LanguageSupport } from '@codemirror/language';
+import { commonmarkLanguage, markdown } from '@codemirror/lang-markdown';
+import { Language, syntaxTree, type LanguageSupport } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import type { MarkdownParser } from '@lezer/markdown';
 import { linkOf, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 
 /** Markdown support without its keymap, because the formatted view and the source view bind different keys. */
 export function markdownSupport(): LanguageSupport {
-  return markdown({ extensions: MARKDOWN_EXTENSIONS, completeHTMLTags: false, addKeymap: false });
+  const { data, parser } = commonmarkLanguage;
+  const base = new Language(data, (parser as MarkdownParser).configure(MARKDOWN_EXTENSIONS));
+  return markdown({ base, completeHTMLTags: false, addKeymap: false });
 }
 
 /** The picture that ends at `at` (`side` -1) or starts there (`side` 1). */

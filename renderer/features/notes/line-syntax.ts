@@ -6,19 +6,21 @@
  *    └── lead ──┘
  */
 import { syntaxTree } from '@codemirror/language';
-import type { EditorState, Line } from '@codemirror/state';
+import { countColumn, findColumn, type EditorState, type Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 
-export type LeadKind = 'quote' | 'bullet' | 'number' | 'tick' | 'heading' | 'indent';
+export type LeadKind = 'quote' | 'bullet' | 'number' | 'tick' | 'heading' | 'footnote' | 'indent';
 
 export interface LeadPart {
   readonly kind: LeadKind;
   /** The range includes the whitespace before the marker and one space after it. */
   readonly from: number;
   readonly to: number;
+  /** The columns of the last tab that belong to the code after the indentation. */
+  readonly spare?: number;
 }
 
-export type BlockKind = 'text' | 'heading' | 'code' | 'table' | 'rule' | 'markup' | 'underline';
+export type BlockKind = 'text' | 'heading' | 'code' | 'table' | 'rule' | 'markup' | 'definition' | 'underline';
 
 export interface LineSyntax {
   readonly lead: readonly LeadPart[];
@@ -33,6 +35,8 @@ export interface LineSyntax {
   readonly isDone: boolean;
   /** The code block, table or heading that contains the line. */
   readonly node: SyntaxNode | null;
+  /** The list items, quotes and footnotes that contain the line, innermost first. */
+  readonly containers: readonly SyntaxNode[];
 }
 
 const MARKS: Readonly<Record<string, LeadKind>> = {
@@ -40,6 +44,7 @@ const MARKS: Readonly<Record<string, LeadKind>> = {
   ListMark: 'bullet',
   TaskMarker: 'tick',
   HeaderMark: 'heading',
+  FootnoteMark: 'footnote',
 };
 const BLOCKS: Readonly<Record<string, BlockKind>> = {
   FencedCode: 'code',
@@ -49,9 +54,12 @@ const BLOCKS: Readonly<Record<string, BlockKind>> = {
   HTMLBlock: 'markup',
   CommentBlock: 'markup',
   ProcessingInstructionBlock: 'markup',
-  LinkReference: 'markup',
+  LinkReference: 'definition',
 };
 const HEADING = /^(ATX|Setext)Heading([1-6])$/;
+const CONTAINERS: ReadonlySet<string> = new Set(['ListItem', 'Blockquote', 'Footnote']);
+/** The width of a tab, and the indentation of a code block and of a footnote's later lines. */
+const TAB = 4;
 
 export function lineSyntaxOf(state: EditorState, line: Line): LineSyntax {
   const lead = leadOf(state, line);
@@ -59,17 +67,52 @@ export function lineSyntaxOf(state: EditorState, line: Line): LineSyntax {
   const blanks = /^[ \t]*/.exec(line.text.slice(marked - line.from))?.[0].length ?? 0;
   const at = marked + blanks;
   const around = syntaxTree(state).resolveInner(Math.min(at, line.to), at < line.to ? 1 : -1);
-  const found = { block: 'text' as BlockKind, level: 0, lists: 0, quotes: 0, node: null as SyntaxNode | null };
+  const found = { block: 'text' as BlockKind, level: 0, node: null as SyntaxNode | null };
+  const containers: SyntaxNode[] = [];
   for (let node: SyntaxNode | null = around; node !== null; node = node.parent) {
     // Skip nodes that do not overlap this line.
     if (node.to < line.from || node.from > line.to) continue;
-    if (node.name === 'ListItem') found.lists += 1;
-    else if (node.name === 'Blockquote') found.quotes += 1;
+    if (CONTAINERS.has(node.name)) containers.push(node);
     else if (found.node === null) Object.assign(found, blockOf(state, node, around));
   }
-  const isIndented = found.lists > 0 && blanks > 0 && found.block === 'text';
-  const parts = isIndented ? [...lead, { kind: 'indent' as const, from: marked, to: at }] : lead;
-  return { ...found, lead: parts, textFrom: parts.at(-1)?.to ?? line.from, isDone: isDone(state, lead) };
+  const count = (name: string): number => containers.filter((node) => node.name === name).length;
+  const [lists, quotes] = [count('ListItem'), count('Blockquote')];
+  const indent: LeadPart = { kind: 'indent', from: marked, to: at };
+  const parts = [...lead];
+  if (found.block === 'code' && found.node !== null) {
+    const column = codeColumn(state, found.node);
+    const to = Math.max(marked, Math.min(at, line.from + findColumn(line.text, column, TAB)));
+    const spare = Math.max(0, columnOf(state, to) - column);
+    if (to > marked) parts.push({ ...indent, to, spare });
+  } else if (containers.length > quotes && blanks > 0 && found.block === 'text') parts.push(indent);
+  const textFrom = parts.at(-1)?.to ?? line.from;
+  return { ...found, containers, lists, quotes, lead: parts, textFrom, isDone: isDone(state, lead) };
+}
+
+function columnOf({ doc }: EditorState, at: number): number {
+  const line = doc.lineAt(at);
+  return countColumn(line.text, TAB, at - line.from);
+}
+
+/** The column at which the lines of a code block begin. Whitespace before it is indentation, not code. */
+function codeColumn(state: EditorState, code: SyntaxNode): number {
+  if (code.name === 'FencedCode') return columnOf(state, code.from);
+  const column = columnOf(state, code.from);
+  if (state.sliceDoc(code.from - 1, code.from) !== '\t') return column;
+  // The indentation may end inside that tab.
+  return Math.min(column, contentColumn(state, code.parent) + TAB);
+}
+
+/** The column at which the blocks in a container begin. */
+function contentColumn(state: EditorState, container: SyntaxNode | null): number {
+  const mark = container?.firstChild;
+  if (!container || !mark || !CONTAINERS.has(container.name)) return 0;
+  if (container.name === 'Footnote') return columnOf(state, mark.from) + TAB;
+  const line = state.doc.lineAt(mark.to);
+  const text = line.text.slice(mark.to - line.from).search(/\S/);
+  const end = columnOf(state, mark.to);
+  const gap = columnOf(state, mark.to + Math.max(0, text)) - end;
+  return end + (container.name === 'ListItem' && gap > 0 && gap <= TAB ? gap : 1);
 }
 
 function blockOf(

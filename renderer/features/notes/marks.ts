@@ -4,19 +4,25 @@
  * change the text.
  */
 import { syntaxTree } from '@codemirror/language';
-import type { EditorSelection, EditorState, Range } from '@codemirror/state';
+import type { EditorSelection, EditorState, Line, Range } from '@codemirror/state';
 import { Decoration, WidgetType, type DecorationSet, type EditorView } from '@codemirror/view';
-import type { SyntaxNodeRef } from '@lezer/common';
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { visibleText } from '../../../main/shared/visible.ts';
+import { decoded } from '../../../main/shared/links/entities.ts';
+import { calloutOf, type Callout } from './callouts.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/markdown.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
+import { altOf, isLineBreak } from './pieces.ts';
+import { TextWidget } from './text-widget.ts';
 
 const HIDDEN = Decoration.replace({});
 const MARK = Decoration.mark({ class: 'note-mark' });
+const BULLET = new TextWidget('•', 'note-bullet');
+const FOOTNOTE = Decoration.mark({ class: 'note-footnote' });
 const DEPTH_MAX = 6;
 const FRONT_CHARS_MAX = 10_000;
 
@@ -24,9 +30,12 @@ const SPANS: Readonly<Record<string, Decoration>> = {
   Emphasis: Decoration.mark({ class: 'note-em' }),
   StrongEmphasis: Decoration.mark({ class: 'note-strong' }),
   Strikethrough: Decoration.mark({ class: 'note-gone' }),
+  Highlight: Decoration.mark({ class: 'note-highlight' }),
+  BlockId: Decoration.mark({ class: 'note-markup' }),
   InlineCode: Decoration.mark({ class: 'note-code' }),
 };
-const SPAN_MARKS = new Set(['EmphasisMark', 'StrikethroughMark', 'CodeMark']);
+const SPAN_MARKS = new Set(['EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'CodeMark']);
+const UNFORMATTED = new Set(['Table', 'FencedCode', 'LinkReference']);
 const MARKUP = new Set(['HTMLTag', 'Comment', 'ProcessingInstruction']);
 
 export interface Shown {
@@ -53,6 +62,8 @@ class Page {
   readonly drawn: Range<Decoration>[] = [];
   readonly #shown: Shown;
   readonly #frontEnd: number;
+  /** The numbers to show for the items of each ordered list, by the offsets of the list and of the item's marker. */
+  readonly #numbers = new Map<number, ReadonlyMap<number, string>>();
 
   constructor(shown: Shown, frontEnd: number) {
     this.#shown = shown;
@@ -64,11 +75,18 @@ class Page {
     const line = state.doc.line(number);
     if (line.from < this.#frontEnd) return this.#line(line.from, 'note-markup');
     const look = lineSyntaxOf(state, line);
-    const classes = classesOf(look, line.from, line.to);
-    this.#line(line.from, classes);
+    const callout = look.containers
+      .map((node) => (node.name === 'Blockquote' ? calloutOf(state, node) : null))
+      .find((one) => one !== null);
+    const isFolded = look.block === 'definition' && !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0);
+    this.#line(line.from, classesOf(look, line, callout, isFolded));
     if (look.block === 'table') return;
     const isOpen = this.#isIn(line.from, look.textFrom - 1);
     for (const part of look.lead) this.#drawLead(part, look, isOpen);
+    if (callout !== undefined && callout.from >= line.from && !this.#isIn(callout.from, callout.to - 1))
+      this.#replace(callout.from, callout.to, new TextWidget(callout.label));
+    if (isFolded || (look.block === 'markup' && isLineBreak(line.text) && !this.#isIn(line.from, line.to)))
+      this.#hide(look.textFrom, line.to);
     if ((look.block === 'rule' || look.block === 'underline') && !this.#isIn(line.from, line.to))
       this.#hide(look.textFrom, line.to);
     if (
@@ -81,22 +99,47 @@ class Page {
 
   drawSpan(node: SyntaxNodeRef): boolean {
     const { name, from, to } = node;
-    if (to <= this.#frontEnd || name === 'Table' || name === 'FencedCode') return name === 'Document';
+    if (to <= this.#frontEnd || UNFORMATTED.has(name)) return name === 'Document';
     const span = SPANS[name];
     if (span !== undefined) this.drawn.push(span.range(from, to));
     else if (SPAN_MARKS.has(name)) this.#mark(node, from, to);
-    else if (name === 'Escape') this.#mark(node, from, from + 1, from, to);
-    else if (MARKUP.has(name)) this.drawn.push(MARK.range(from, to));
+    else if (name === 'Escape') this.#mark(node, from, from + 1, from + 1, from + 1);
+    else if (name === 'HardBreak') this.#mark(node, from, to - 1, from, to - 1);
+    else if (name === 'Entity' || MARKUP.has(name)) this.#drawHtml(node);
+    else if (name === 'Tag') this.#drawTag(node);
+    else if (name === 'FootnoteReference') this.#drawFootnoteLabel(from, to - 1, to, this.#isIn(from, to));
     else if (name === 'HeaderMark' && from > (node.node.parent?.from ?? 0)) this.#closeHeading(node);
     else return this.#drawLink(node);
     return true;
+  }
+
+  /** Shows an entity or a `<br>` as its character. All other HTML stays text. */
+  #drawHtml({ name, from, to }: SyntaxNodeRef): void {
+    const text = this.#shown.state.sliceDoc(from, to);
+    const shown = name === 'Entity' ? decoded(text) : isLineBreak(text) ? '\n' : text;
+    if (shown !== text && !this.#isIn(from, to)) this.#replace(from, to, new TextWidget(shown));
+    else if (shown !== text || name !== 'Entity') this.drawn.push(MARK.range(from, to));
+  }
+
+  #drawTag({ node, from, to }: SyntaxNodeRef): void {
+    if (node.matchContext(['Link'])) return;
+    const attributes = { 'data-tag': this.#shown.state.sliceDoc(from + 1, to) };
+    this.drawn.push(Decoration.mark({ class: 'cm-tag', attributes }).range(from, to));
+  }
+
+  /** Raises the label of `[^label]`, which ends at `labelTo`. */
+  #drawFootnoteLabel(from: number, labelTo: number, to: number, isOpen: boolean): void {
+    if (isOpen) return void this.drawn.push(MARK.range(from, to));
+    this.#hide(from, from + 2);
+    this.drawn.push(FOOTNOTE.range(from + 2, labelTo));
+    this.#hide(labelTo, to);
   }
 
   #drawLink({ node }: SyntaxNodeRef): boolean {
     const { state, picture } = this.#shown;
     const found = pictureOf(state, node);
     if (found !== null) {
-      const widget = new Picture(found, found.words, picture);
+      const widget = new Picture(found, altOf(found.words), picture);
       // Reveal the source only if the cursor is strictly inside it, not next to it as after an insertion.
       const isOpen = this.#isIn(found.from + 1, found.to - 1) || state.doc.lineAt(found.from).to < found.to;
       if (isOpen)
@@ -142,20 +185,37 @@ class Page {
     else this.#hide(from, to);
   }
 
-  #drawLead({ kind, from, to }: LeadPart, look: LineSyntax, isOpen: boolean): void {
+  #drawLead({ kind, from, to, spare = 0 }: LeadPart, look: LineSyntax, isOpen: boolean): void {
     const { state } = this.#shown;
     if (isOpen) return void this.drawn.push(MARK.range(from, to));
     const blanks = /^\s*/.exec(state.sliceDoc(from, to))?.[0].length ?? 0;
     if (kind === 'number') {
       this.#hide(from, from + blanks);
-      this.drawn.push(Decoration.mark({ class: 'note-number' }).range(from + blanks, to));
+      const number = this.#countedNumber(from + blanks);
+      if (number === undefined) this.drawn.push(Decoration.mark({ class: 'note-number' }).range(from + blanks, to));
+      else this.#replace(from + blanks, to, new TextWidget(`${number} `, 'note-number'));
+    } else if (kind === 'footnote') {
+      const labelTo = from + state.sliceDoc(from, to).lastIndexOf(']');
+      this.#hide(from, from + blanks);
+      this.#drawFootnoteLabel(from + blanks, labelTo, labelTo + 2, false);
+    } else if (spare > 0) {
+      this.#replace(from, to, new TextWidget(' '.repeat(spare)));
     } else if (kind === 'tick') {
-      this.drawn.push(Decoration.replace({ widget: new Tick(look.isDone, state.readOnly) }).range(from, to));
+      this.#replace(from, to, new Tick(look.isDone, state.readOnly));
     } else if (kind === 'bullet' && !look.lead.some((part) => part.kind === 'tick')) {
-      this.drawn.push(Decoration.replace({ widget: BULLET }).range(from, to));
+      this.#replace(from, to, BULLET);
     } else {
       this.#hide(from, to);
     }
+  }
+
+  /** The marker to show for the item at `at`, if its list repeats one number and leaves the counting to the reader. */
+  #countedNumber(at: number): string | undefined {
+    const { state } = this.#shown;
+    const list = syntaxTree(state).resolveInner(at, 1).parent?.parent;
+    if (!list) return undefined;
+    if (!this.#numbers.has(list.from)) this.#numbers.set(list.from, countedNumbers(state, list));
+    return this.#numbers.get(list.from)?.get(at);
   }
 
   #line(from: number, classes: string): void {
@@ -164,9 +224,17 @@ class Page {
     );
   }
 
-  /** Skips ranges with a line break, which a view plugin is not allowed to replace. */
+  /** Leaves the line breaks in the range, which a view plugin is not allowed to replace. */
   #hide(from: number, to: number): void {
-    if (from < to && to <= this.#shown.state.doc.lineAt(from).to) this.drawn.push(HIDDEN.range(from, to));
+    for (let at = from; at < to;) {
+      const end = Math.min(to, this.#shown.state.doc.lineAt(at).to);
+      if (at < end) this.drawn.push(HIDDEN.range(at, end));
+      at = end + 1;
+    }
+  }
+
+  #replace(from: number, to: number, widget: WidgetType): void {
+    if (to <= this.#shown.state.doc.lineAt(from).to) this.drawn.push(Decoration.replace({ widget }).range(from, to));
   }
 
   #isIn(from: number, to: number): boolean {
@@ -182,7 +250,27 @@ export function isWritingIn({ main }: EditorSelection, from: number, to: number)
   return main.from >= from && main.to <= to;
 }
 
-function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineSyntax, from: number, to: number): string {
+/** The counted markers of a list such as `1.`, `1.`, `1.`, by offset. Empty if the items have numbers of their own. */
+function countedNumbers(state: EditorState, list: SyntaxNode): ReadonlyMap<number, string> {
+  const counted = new Map<number, string>();
+  let first: string | undefined;
+  for (let item = list.firstChild; item !== null; item = item.nextSibling) {
+    const mark = item.getChild('ListMark');
+    if (mark === null) continue;
+    const text = state.sliceDoc(mark.from, mark.to);
+    if (first === undefined) first = text;
+    else if (text === first) counted.set(mark.from, `${Number.parseInt(first, 10) + counted.size + 1}${first.at(-1)}`);
+    else return new Map();
+  }
+  return counted;
+}
+
+function classesOf(
+  { block, level, lists, quotes, containers, lead, isDone, node }: LineSyntax,
+  { from, to }: Line,
+  callout: Callout | undefined,
+  isFolded: boolean,
+): string {
   const isItem = lead.some(({ kind }) => kind === 'bullet' || kind === 'number');
   const depth = Math.min(lists, DEPTH_MAX);
   return [
@@ -190,7 +278,11 @@ function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineSynt
     block === 'code' && node !== null && node.from >= from ? 'note-first' : '',
     block === 'code' && node !== null && node.to <= to ? 'note-last' : '',
     depth === 0 ? '' : `${isItem ? 'note-item' : 'note-in-item'} note-depth${depth}`,
-    quotes === 0 ? '' : `note-quote${quotes > 1 ? ' note-quote-deep' : ''}`,
+    quotes === 0 ? '' : `note-quote${quotes > 1 ? ` note-quotes${Math.min(quotes, DEPTH_MAX)}` : ''}`,
+    callout === undefined ? '' : `note-callout note-${callout.tone}`,
+    callout !== undefined && callout.from >= from ? 'note-callout-title' : '',
+    containers.some(({ name }) => name === 'Footnote') ? 'note-in-footnote' : '',
+    isFolded ? 'note-folded' : '',
     isDone ? 'note-done' : '',
   ]
     .filter(Boolean)
@@ -206,21 +298,6 @@ function isFence({ node }: LineSyntax, from: number, to: number): boolean {
     (closing?.name === 'CodeMark' && closing.from > node.from && closing.from >= from && closing.to <= to)
   );
 }
-
-class Bullet extends WidgetType {
-  override toDOM(): HTMLElement {
-    const dot = document.createElement('span');
-    dot.className = 'note-bullet';
-    dot.textContent = '•';
-    return dot;
-  }
-
-  override eq(): boolean {
-    return true;
-  }
-}
-
-const BULLET = new Bullet();
 
 class Tick extends WidgetType {
   readonly #isDone: boolean;

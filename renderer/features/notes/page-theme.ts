@@ -2,12 +2,15 @@
 import { EditorView } from '@codemirror/view';
 
 const ITEM = '1.625rem';
+const QUOTE = '1.1875rem';
+/** The indentation of a line by its lists and quotes. */
+const INSET = `calc(var(--lists, 0) * ${ITEM} + var(--quotes, 0) * ${QUOTE})`;
 
 export const pageTheme = EditorView.theme({
   '&': { fontSize: '1rem' },
   '.cm-scroller': { fontFamily: 'var(--font)', lineHeight: '1.65', padding: '1.25rem 0' },
   '.cm-content': { width: '100%', maxWidth: 'var(--note-width, 46rem)', margin: '0 auto', padding: '0 1.5rem 30vh' },
-  '.cm-line': { padding: '0' },
+  '.cm-line': { padding: '0', paddingInlineStart: INSET },
   // Widget buffers are images, which would allow a line break between a word and its comma.
   '.cm-widgetBuffer': { position: 'absolute' },
   '.note-h': { color: 'var(--syntax-heading)', fontWeight: '650', lineHeight: '1.3', paddingTop: '0.35em' },
@@ -18,6 +21,21 @@ export const pageTheme = EditorView.theme({
   '.note-strong': { fontWeight: '650' },
   '.note-em': { fontStyle: 'italic' },
   '.note-gone': { textDecoration: 'line-through' },
+  '.note-highlight, .note-words mark': { borderRadius: '2px', background: 'var(--highlight)', color: 'var(--text)' },
+  '.note-footnote, .note-words sup': {
+    color: 'var(--text-muted)',
+    fontSize: '0.75em',
+    lineHeight: '0',
+    verticalAlign: 'super',
+  },
+  '.note-in-footnote': { color: 'var(--text-muted)', fontSize: '0.875rem' },
+  '.cm-tag': {
+    padding: '0.0625em 0.45em',
+    borderRadius: '1em',
+    background: 'var(--accent-soft)',
+    color: 'var(--accent)',
+    cursor: 'pointer',
+  },
   '.note-code': {
     padding: '0.125em 0.3em',
     borderRadius: '4px',
@@ -26,7 +44,21 @@ export const pageTheme = EditorView.theme({
     fontSize: '0.875em',
   },
   '.note-mark': { color: 'var(--text-faint)', fontWeight: '400' },
-  '.note-markup': { color: 'var(--text-faint)', fontFamily: 'var(--font-mono)', fontSize: '0.8125rem' },
+  '.note-markup, .note-definition': {
+    color: 'var(--text-faint)',
+    fontFamily: 'var(--font-mono)',
+    fontSize: '0.8125rem',
+  },
+  // A dotted stub marks the place of a hidden link definition.
+  '.note-folded': { position: 'relative' },
+  '.note-folded::after': {
+    content: '""',
+    position: 'absolute',
+    top: '50%',
+    width: '1.5rem',
+    insetInlineStart: INSET,
+    borderTop: '2px dotted var(--line-strong)',
+  },
   '.note-link': {
     color: 'var(--accent)',
     textDecoration: 'underline',
@@ -38,7 +70,10 @@ export const pageTheme = EditorView.theme({
   '.note-item': { textIndent: `-${ITEM}` },
   '.note-item > *': { textIndent: '0' },
   ...Object.fromEntries(
-    [1, 2, 3, 4, 5, 6].map((depth) => [`.note-depth${depth}`, { paddingInlineStart: `calc(${depth} * ${ITEM})` }]),
+    [1, 2, 3, 4, 5, 6].flatMap((depth) => [
+      [`.note-depth${depth}`, { '--lists': String(depth) }],
+      [depth === 1 ? '.note-quote' : `.note-quotes${depth}`, { '--quotes': String(depth) }],
+    ]),
   ),
   '.note-bullet, .note-number, .note-tick': {
     display: 'inline-block',
@@ -54,14 +89,28 @@ export const pageTheme = EditorView.theme({
     textDecoration: 'line-through',
     textDecorationColor: 'var(--text-faint)',
   },
-  '.note-quote': {
-    borderInlineStart: '3px solid var(--line-strong)',
-    paddingInlineStart: '1rem',
-    color: 'var(--text-muted)',
+  '.cm-line.note-quote': { position: 'relative' },
+  '.note-quote:not(.note-callout)': { color: 'var(--text-muted)' },
+  // One bar for each level of quotes.
+  '.note-quote::before': {
+    content: '""',
+    position: 'absolute',
+    insetBlock: '0',
+    insetInlineStart: '0',
+    width: `calc((var(--quotes) - 1) * ${QUOTE} + 3px)`,
+    background: `repeating-linear-gradient(to right, var(--tone, var(--line-strong)) 0 3px, transparent 3px ${QUOTE})`,
   },
-  '.note-quote-deep': { borderInlineStartWidth: '8px', borderInlineStartStyle: 'double' },
+  ...Object.fromEntries(
+    ['info', 'ok', 'warn', 'danger'].map((tone) => [
+      `.note-${tone}`,
+      { '--tone': `var(--${tone})`, background: `var(--${tone}-soft)` },
+    ]),
+  ),
+  '.cm-line.note-callout': { paddingInlineEnd: '1rem' },
+  '.cm-line.note-callout-title': { paddingTop: '0.375rem', color: 'var(--tone)', fontWeight: '650' },
+  '.cm-line.note-callout:not(:has(+ .note-callout))': { paddingBottom: '0.375rem' },
   '.cm-line.note-code': {
-    padding: '0 1rem',
+    paddingInline: `calc(${INSET} + 1rem) 1rem`,
     background: 'var(--bg-sunken)',
     borderRadius: '0',
     fontFamily: 'var(--font-mono)',

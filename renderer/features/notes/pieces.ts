@@ -1,13 +1,16 @@
 /* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
  * Parses a note into a tree of elements, for printing, table cells and the clipboard. As in the formatted view, line
- * breaks are preserved and HTML is treated as text.
+ * breaks are preserved and HTML other than `<br>` is treated as text.
  */
 import { Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
+import { decoded } from '../../../main/shared/links/entities.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd, MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
+import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
+import { calloutOf, type Callout, type Tone } from './callouts.ts';
 import { cellAt, readTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 
@@ -33,6 +36,9 @@ export type Tag =
   | 'strong'
   | 'del'
   | 'ins'
+  | 'mark'
+  | 'sup'
+  | 'span'
   | 'code'
   | 'a'
   | 'img'
@@ -48,6 +54,10 @@ export interface Piece {
   readonly start?: number;
   /** Set for task items. */
   readonly isDone?: boolean;
+  /** Set for a quote that is a callout. Its first paragraph is the title. */
+  readonly tone?: Tone;
+  /** Set for a `#tag`, without the `#`. */
+  readonly hashtag?: string;
   /** In a comparison of two versions: `gone` is only in the earlier version, `new` only in the later. */
   readonly change?: 'gone' | 'new';
 }
@@ -63,6 +73,7 @@ const BLOCKS = [
   'HTMLBlock',
   'SetextHeading',
   'LinkReference',
+  'Footnote',
   'Table',
   'TaskList',
 ];
@@ -73,11 +84,15 @@ const TAGS: Readonly<Record<string, Tag>> = {
   Emphasis: 'em',
   StrongEmphasis: 'strong',
   Strikethrough: 'del',
+  Highlight: 'mark',
   InlineCode: 'code',
 };
 const MARKS = new Set([
   'EmphasisMark',
   'StrikethroughMark',
+  'HighlightMark',
+  'FootnoteMark',
+  'BlockId',
   'CodeMark',
   'HeaderMark',
   'QuoteMark',
@@ -93,11 +108,21 @@ export function piecesOf(text: string): readonly Piece[] {
   return front === 0 ? pieces : [{ tag: 'pre', in: [text.slice(0, front)] }, ...pieces];
 }
 
-/** Parses inline content, such as a table cell. */
-export function inlinePiecesOf(text: string): readonly (Piece | string)[] {
-  const tree = spans.parse(text);
+/** Parses inline content, such as a table cell, with the definitions of its note. */
+export function inlinePiecesOf(text: string, definitions: Definitions): readonly (Piece | string)[] {
+  const tree = parsePart(spans, text, definitions);
   const reader = new Reader(text, tree);
   return reader.inside(tree.topNode, 0, text.length);
+}
+
+/** The description of a picture as plain text. */
+export function altOf(words: string): string {
+  const textOf = (part: Piece | string): string => (typeof part === 'string' ? part : part.in.map(textOf).join(''));
+  return inlinePiecesOf(words, new Map()).map(textOf).join('');
+}
+
+export function isLineBreak(html: string): boolean {
+  return /^\s*<br\s*\/?>\s*$/i.test(html);
 }
 
 class Reader {
@@ -116,20 +141,24 @@ class Reader {
   }
 
   #blocks(parent: SyntaxNode): readonly Piece[] {
-    return childrenOf(parent).flatMap((node) => this.#block(node) ?? []);
+    return childrenOf(parent).flatMap((node) => this.#block(node));
   }
 
-  #block(node: SyntaxNode): Piece | undefined {
+  #block(node: SyntaxNode): Piece | readonly Piece[] {
     const { name } = node;
     const level = /^(?:ATX|Setext)Heading([1-6])$/.exec(name)?.[1];
     if (level !== undefined)
       return { tag: `h${Number(level) as 1 | 2 | 3 | 4 | 5 | 6}`, in: trimmed(this.inside(node, node.from, node.to)) };
-    if (MARKS.has(name)) return undefined;
+    if (MARKS.has(name) || name === 'LinkReference') return [];
     switch (name) {
       case 'Paragraph':
         return { tag: 'p', in: this.inside(node, node.from, node.to) };
-      case 'Blockquote':
-        return { tag: 'blockquote', in: this.#blocks(node) };
+      case 'Blockquote': {
+        const callout = calloutOf(this.#doc, node);
+        return callout === null ? { tag: 'blockquote', in: this.#blocks(node) } : this.#callout(node, callout);
+      }
+      case 'Footnote':
+        return this.#footnote(node);
       case 'BulletList':
       case 'OrderedList':
         return this.#list(node);
@@ -148,9 +177,40 @@ class Reader {
         return { tag: 'hr', in: [] };
       case 'Table':
         return this.#table(node);
-      default:
-        return { tag: 'pre', in: [this.#text.slice(node.from, node.to)] };
+      default: {
+        const text = this.#text.slice(node.from, node.to);
+        return isLineBreak(text) ? { tag: 'p', in: ['\n'] } : { tag: 'pre', in: [text] };
+      }
     }
+  }
+
+  #callout(quote: SyntaxNode, { tone, to, label }: Callout): Piece {
+    const [, first = quote, ...others] = childrenOf(quote);
+    const lineEnd = this.#doc.doc.lineAt(to).to;
+    // A span that continues on the next line stays whole in the title.
+    const titleTo = childrenOf(first).find((span) => span.from < lineEnd && span.to > lineEnd)?.to ?? lineEnd;
+    const title = label === '' ? trimmed(this.inside(first, to, titleTo)) : [label];
+    const body = trimmed(this.inside(first, titleTo, first.to));
+    return {
+      tag: 'blockquote',
+      tone,
+      in: [
+        { tag: 'p', in: title },
+        ...(body.length === 0 ? [] : [{ tag: 'p' as const, in: body }]),
+        ...others.flatMap((node) => this.#block(node)),
+      ],
+    };
+  }
+
+  /** The label goes before the first paragraph. */
+  #footnote(node: SyntaxNode): readonly Piece[] {
+    const mark = node.firstChild ?? node;
+    const label: Piece = { tag: 'sup', in: [this.#text.slice(mark.from + 2, mark.to - 2)] };
+    const blocks = this.#blocks(node);
+    const [first, ...others] = blocks;
+    return first?.tag === 'p'
+      ? [{ tag: 'p', in: [label, ' ', ...first.in] }, ...others]
+      : [{ tag: 'p', in: [label] }, ...blocks];
   }
 
   #list(node: SyntaxNode): Piece {
@@ -172,8 +232,8 @@ class Reader {
         ? []
         : isWords
           ? trimmed(this.inside(first, first.from, first.to))
-          : [this.#block(first) ?? ''];
-    const rest = others.flatMap((node) => this.#block(node) ?? []);
+          : [this.#block(first)].flat();
+    const rest = others.flatMap((node) => this.#block(node));
     return {
       tag: 'li',
       in: [...words, ...rest],
@@ -190,7 +250,7 @@ class Reader {
       in: table.aligns.map((align, column) => ({
         tag: at === 0 ? 'th' : 'td',
         align,
-        in: inlinePiecesOf(cellAt(table, at, column)),
+        in: inlinePiecesOf(cellAt(table, at, column), definitionsOf(this.#tree)),
       })),
     });
     return { tag: 'table', in: table.rows.map((_, at) => row(at)) };
@@ -219,13 +279,15 @@ class Reader {
     const tag = TAGS[name];
     if (tag !== undefined) return [{ tag, in: this.inside(node, from, to) }];
     if (MARKS.has(name)) return [];
-    if (name === 'Escape') return [this.#text.slice(from + 1, to)];
+    const text = this.#text.slice(from, to);
+    if (name === 'Escape' || name === 'Entity') return [decoded(text)];
+    if (name === 'FootnoteReference') return [{ tag: 'sup', in: [text.slice(2, -1)] }];
+    if (name === 'Tag' && !node.matchContext(['Link'])) return [{ tag: 'span', hashtag: text.slice(1), in: [text] }];
     const target = pictureOf(this.#doc, node);
-    if (target !== null) return [{ tag: 'img', target, in: [target.words] }];
+    if (target !== null) return [{ tag: 'img', target, in: [altOf(target.words)] }];
     const link = linkOf(this.#doc, node);
     if (link !== null) return [{ tag: 'a', target: link, in: this.inside(node, link.textFrom, link.textTo) }];
-    if (name === 'HardBreak' || /^<br\s*\/?>$/i.test(this.#text.slice(from, to))) return ['\n'];
-    return [this.#text.slice(from, to)];
+    return [name === 'HardBreak' || isLineBreak(text) ? '\n' : text];
   }
 }
 
@@ -237,8 +299,15 @@ function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {
 
 /** Trims the whitespace that removed markers leave at both ends. */
 function trimmed(parts: readonly (Piece | string)[]): readonly (Piece | string)[] {
-  return parts
+  const isBlank = (part: Piece | string): boolean => typeof part === 'string' && /^[ \t\n]*$/.test(part);
+  const inner = parts.slice(
+    Math.max(
+      0,
+      parts.findIndex((part) => !isBlank(part)),
+    ),
+    parts.findLastIndex((part) => !isBlank(part)) + 1,
+  );
+  return inner
     .map((part, at) => (typeof part !== 'string' ? part : at === 0 ? part.trimStart() : part))
-    .map((part, at) => (typeof part !== 'string' ? part : at === parts.length - 1 ? part.trimEnd() : part))
-    .filter((part) => part !== '');
+    .map((part, at) => (typeof part !== 'string' ? part : at === inner.length - 1 ? part.trimEnd() : part));
 }

@@ -1,7 +1,9 @@
 /** The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. */
+import { syntaxTree } from '@codemirror/language';
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/clipboard-cells.ts';
+import { definitionsOf } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
 import { colorOf } from '../../ui/hue.ts';
@@ -196,7 +198,10 @@ export class TableDom {
     const seen = theirs === undefined ? text : toRead(theirs.text.trim());
     if (words.dataset['of'] === seen) return;
     words.dataset['of'] = seen;
-    words.replaceChildren(...draw(inlinePiecesOf(seen), this.#parts), '\u200b');
+    words.replaceChildren(
+      ...draw(inlinePiecesOf(seen, definitionsOf(syntaxTree(this.#view.state))), this.#parts),
+      '\u200b',
+    );
   }
 
   #bar(): HTMLElement {

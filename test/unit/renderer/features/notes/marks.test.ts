@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pageDecorations } from '../../../../../renderer/features/notes/marks.ts';
 import { noteState } from './notes.ts';
+import { glyphsOf } from './page-glyphs.ts';
 
 /** The visible text: hidden ranges are omitted, and widgets appear as `▢`. */
 function read(marked: string, hasFocus = true): string {
@@ -56,9 +57,10 @@ test('NT-2 a dash just typed below text does not make a heading', () => {
 });
 
 test('NT-2 text that looks like a mark stays text', () => {
-  for (const text of ['#', '#tag', 'a * b * c', '[sic]', '24. December', '2 < 3 > 1', '    # code']) {
+  for (const text of ['#', '#tag', 'a * b * c', '[sic]', '24. December', '2 < 3 > 1']) {
     if (text !== '24. December') assert.equal(read(text, false), text);
   }
+  assert.equal(read('    # code', false), '# code');
   assert.equal(read('24. December', false), '24. December', 'the number of a list is read too');
   assert.equal(read('---\ntags: [a]\n---\n\n**b**', false), '---\ntags: [a]\n---\n\nb');
 });
@@ -75,4 +77,53 @@ test('NT-2 each kind of line gets its style', () => {
     '9: note-code note-last',
     '11: note-rule',
   ]);
+});
+
+/** The text of the page with that of its widgets. With a style, only the text in that style. */
+function shown(note: string, style?: string): string {
+  return glyphsOf(note)
+    .filter(({ styles }) => style === undefined || styles.includes(style))
+    .map(({ text, isMarker }) => (isMarker === true ? `${text} ` : text))
+    .join('')
+    .trimEnd();
+}
+
+test('NT-42 the page shows highlights, footnotes, entities and line breaks', () => {
+  const note = 'Oak.[^1] ==Wet== a<br>b &amp; &copy; &nope; `&amp;` c\\\nd\n\n[^1]: Spring.';
+  assert.equal(shown(note), 'Oak.1 Wet a\nb & © &nope; &amp; c\nd\n\n1 Spring.');
+  assert.equal(shown(note, 'highlight'), 'Wet');
+  assert.equal(shown(note, 'footnote'), '11');
+  assert.equal(read('a &am|p; ==b=='), 'a &amp; b');
+});
+
+test('NT-42 a callout has a title and a tone, and a tag carries its name', () => {
+  const note = '> [!warning] Wet paint\n> Do not touch.\n\n> [!TIP]-\n\n> [sic]';
+  assert.equal(shown(note), 'Wet paint\nDo not touch.\n\nTip\n\n[sic]');
+  assert.deepEqual(classes(note), [
+    '1: note-quote note-callout note-warn note-callout-title',
+    '2: note-quote note-callout note-warn',
+    '4: note-quote note-callout note-ok note-callout-title',
+    '6: note-quote',
+  ]);
+  const state = noteState('a #shed/wood [b #c](d.md)');
+  const tags: unknown[] = [];
+  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus: false, picture: () => null }).between(
+    0,
+    state.doc.length,
+    (_from, _to, { spec }) => void (spec.class === 'cm-tag' && tags.push(spec.attributes)),
+  );
+  assert.deepEqual(tags, [{ 'data-tag': 'shed/wood' }]);
+});
+
+test('NT-43 a reference link leads to its definition’s address, and the definition shows only at the cursor', () => {
+  const note = 'See [the plan][p].\n\n[p]: plan.md\n  "Title"';
+  assert.equal(shown(note), 'See the plan.');
+  assert.equal(glyphsOf(note)[4]?.target, 'plan.md');
+  assert.equal(read(`${note}|`), 'See the plan.\n\n[p]: plan.md\n  "Title"');
+});
+
+test('NT-44 code is shown without the indentation that makes it code, and a repeated number counts up', () => {
+  assert.equal(shown('- a\n\n      b\n        c\n\n  ```\n   d\n  ```'), '• a\n\nb\n  c\n\n\n d');
+  assert.equal(shown('1. a\n1. b\n1. c'), '1 a\n2 b\n3 c');
+  assert.equal(shown('24. a\n31. b'), '24 a\n31 b');
 });

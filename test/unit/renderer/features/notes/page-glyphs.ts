@@ -81,10 +81,7 @@ function lineGlyphs(
   const format = {
     block: /note-(h\d|code|rule|markup)\b/.exec(classes)?.[1] ?? 'text',
     lists: Number(/note-depth(\d)/.exec(classes)?.[1] ?? 0),
-    quotes: Number(
-      /note-quotes(\d)/.exec(classes)?.[1] ??
-        (classes.includes('note-quote-deep') ? 2 : classes.includes('note-quote') ? 1 : 0),
-    ),
+    quotes: Number(/note-quotes(\d)/.exec(classes)?.[1] ?? classes.includes('note-quote')),
   };
   const glyphs: Glyph[] = [];
   for (let at = line.from; at < line.to;) {

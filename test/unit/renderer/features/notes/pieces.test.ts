@@ -41,3 +41,24 @@ test('NT-8 a printed note loses no words', () => {
     );
   }
 });
+
+test('NT-42 print and table cells show callouts, footnotes, highlights, entities and reference links', () => {
+  const note = [
+    '> [!warning] Wet *paint*\n> Do not touch.\n>\n> Really.',
+    '> [!note]',
+    'Oak.[^1] ==Wet== #shed &copy; [plan] ^ab12',
+    '| a |\n| - |\n| [[Tools\\|saw]]<br>[b][plan][^1] ==&amp;== |',
+    '[^1]: Spring.',
+    '[plan]: plan.md',
+  ].join('\n\n');
+  assert.deepEqual(
+    piecesOf(note).map((piece) => written([piece])),
+    [
+      '<blockquote><p>Wet <em>paint</em></p><p>Do not touch.</p><p>Really.</p></blockquote>',
+      '<blockquote><p>Note</p></blockquote>',
+      '<p>Oak.<sup>1</sup> <mark>Wet</mark> <span>#shed</span> © <a>plan</a> </p>',
+      '<table><tr><th>a</th></tr><tr><td><a>saw</a>\n<a>b</a><sup>1</sup> <mark>&</mark></td></tr></table>',
+      '<p><sup>1</sup> Spring.</p>',
+    ],
+  );
+});
