@@ -15,6 +15,8 @@ import { separatorsForText } from './blank-lines.ts';
 import { insertLink, setLines, toggleSpan, toggleTick } from './commands.ts';
 import { lineSyntaxOf, type LeadPart } from './line-syntax.ts';
 import { pictureBeside } from './editor-syntax.ts';
+import { numbering } from './numbering.ts';
+import { typedText } from './typed-text.ts';
 
 const ENTER = insertNewlineContinueMarkupCommand({ nonTightLists: false });
 
@@ -271,7 +273,7 @@ const bindings: readonly KeyBinding[] = [
  */
 export function typedRule(state: EditorState, from: number, to: number, text: string): TransactionSpec | null {
   const line = state.doc.lineAt(from);
-  const isThird = text === '-' && line.text === '--' && from === line.to && to === from && line.number > 1;
+  const isThird = text === '-' && /^\\?--$/.test(line.text) && from === line.to && to === from && line.number > 1;
   if (!isThird || state.doc.line(line.number - 1).text.trim() === '') return null;
   const { block } = lineSyntaxOf(state, line);
   if (block === 'code' || block === 'markup') return null;
@@ -289,4 +291,4 @@ const dashes = EditorView.inputHandler.of((view, from, to, text) => {
   return written !== null;
 });
 
-export const pageKeys: Extension = [readFirst, keymap.of(bindings), intoWords, dashes];
+export const pageKeys: Extension = [readFirst, keymap.of(bindings), intoWords, dashes, typedText, numbering];
