@@ -59,6 +59,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
   titles: {
     params: v.strictObject({ ...range, order: optional(v.picklist(['changed'])) }),
     http: { method: 'GET', path: '/v1/titles', query: { ...RANGE_QUERY, order: 'text' } },
+    phone: true,
     handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
   },
 });

@@ -27,6 +27,8 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'delete-chosen',
   'choose-all',
   'favourite',
+  'sort-title',
+  'sort-changed',
   'folder-above',
   'copies',
   'save',

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { soon } from '../cluster/member-harness.ts';
 import { writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
-import { assertUsable, close, runCommand } from './browser.ts';
+import { assertAccessible, assertUsable, close, runCommand } from './browser.ts';
 import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
@@ -91,5 +91,20 @@ test('WN-243 a folder keeps its name at 200 %', TIMEOUT, async () => {
     await screenshotThemes(page, `tidying-zoom-${view}`);
     await page.getByTestId(view).click();
   }
+  await close(opened);
+});
+
+test('WN-244 the order by last change is remembered', TIMEOUT, async () => {
+  await write('sorted', ['b', 'a', 'c']);
+  const opened = await stage.open('#/keys/sorted');
+  const { page } = opened;
+  await shows(page, '[role=option]', ['a', 'b', 'c']);
+  await page.getByTestId('bucket-menu').click();
+  await screenshotThemes(page, 'tidying-menu');
+  await assertAccessible(page, 'the menu of a list');
+  await page.getByTestId('sort-changed').click();
+  await shows(page, '[role=option]', ['c', 'a', 'b']);
+  await page.reload();
+  await shows(page, '[role=option]', ['c', 'a', 'b']);
   await close(opened);
 });

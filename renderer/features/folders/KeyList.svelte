@@ -20,6 +20,7 @@
   import SelectionBar from './SelectionBar.svelte';
   import { getFavourites } from './favourites.svelte.ts';
   import { ListCommands } from './list-commands.svelte.ts';
+  import { LIST_ORDERS, readListOrder, saveListOrder, type ListOrder } from './list-order.ts';
   import { ListSelection } from './list-selection.svelte.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { t } from './messages.ts';
@@ -34,7 +35,7 @@
 
   const app = getApp();
   const uploads = getUploads();
-  const browser = untrack(() => new BucketBrowser(app, bucket));
+  const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(window.localStorage)));
   onDestroy(() => browser.close());
   const selection = new ListSelection(browser);
   const favourites = getFavourites();
@@ -125,6 +126,11 @@
     return items.filter((item) => item !== false && item !== undefined);
   });
 
+  function sortBy(order: ListOrder): void {
+    browser.order = order;
+    saveListOrder(window.localStorage, order);
+  }
+
   function beginChoosing(): void {
     selection.togglesOnClick = true;
     selection.toggle(browser.selectedIndex);
@@ -203,6 +209,13 @@
         can: () => browser.entries.length > 0,
         run: () => void selection.chooseAll(),
       },
+      ...LIST_ORDERS.map((order) => ({
+        id: `sort-${order}`,
+        label: t('sortBy', { order }),
+        detail: t('commandGroup'),
+        can: () => browser.order !== order,
+        run: () => sortBy(order),
+      })),
       {
         id: 'folder-above',
         label: t('parentFolder'),
@@ -222,7 +235,7 @@
   aria-label={t('notesIn', { folder: visible(bucket) })}
   data-testid="key-list"
 >
-  <KeyListHeader {browser} {selection} {folder} bind:searchField />
+  <KeyListHeader {browser} {selection} {folder} onSort={sortBy} bind:searchField />
   <KeyMenu items={menu} onPick={pick}>
     <KeyRows {browser} {selection} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
   </KeyMenu>

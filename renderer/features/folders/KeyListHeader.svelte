@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ChevronLeft, CircleCheck, Plus } from '@lucide/svelte';
+  import { Check, ChevronLeft, CircleCheck, Plus } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import IconButton from '../../ui/IconButton.svelte';
   import Kbd from '../../ui/Kbd.svelte';
@@ -13,6 +13,7 @@
   import BucketMenu from './BucketMenu.svelte';
   import FolderChoice from './FolderChoice.svelte';
   import { dropInto } from './dragging.ts';
+  import { LIST_ORDERS, type ListOrder } from './list-order.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
   import { parentOf } from '../../client/key-tree.ts';
   import ViewSwitch from './ViewSwitch.svelte';
@@ -23,9 +24,10 @@
     browser: BucketBrowser;
     selection: ListSelection;
     folder: FolderView;
+    onSort: (order: ListOrder) => void;
     searchField: HTMLInputElement | undefined;
   }
-  let { browser, selection, folder, searchField = $bindable() }: Props = $props();
+  let { browser, selection, folder, onSort, searchField = $bindable() }: Props = $props();
   const app = getApp();
   const uploads = getUploads();
 
@@ -74,6 +76,19 @@
     </IconButton>
     <ViewSwitch {folder} />
     <BucketMenu bucket={browser.bucket}>
+      <DropdownMenu.RadioGroup value={browser.order} aria-label={t('sortOrder')}>
+        {#each LIST_ORDERS as order (order)}
+          <DropdownMenu.RadioItem
+            class="menu-item"
+            value={order}
+            data-testid="sort-{order}"
+            onSelect={() => onSort(order)}
+          >
+            <Check size={16} aria-hidden="true" opacity={Number(order === browser.order)} />{t('sortBy', { order })}
+          </DropdownMenu.RadioItem>
+        {/each}
+      </DropdownMenu.RadioGroup>
+      <DropdownMenu.Separator class="menu-line" />
       <DropdownMenu.Item
         class="menu-item"
         data-testid="choose-several"

@@ -6,17 +6,17 @@ import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { PAGE_ROWS } from '../../client/preconnect.ts';
 import {
   entriesIn,
-  folderToSkip,
   appendEntries,
   idOf,
   sortEntries,
   isFolder,
-  lastKeyIn,
   parentOf,
   withoutKey,
   withRow,
   type ListEntry,
 } from '../../client/key-tree.ts';
+import { NO_RECENT_ROWS, sortByChange, withRecentPage, type ListOrder, type RecentRows } from './list-order.ts';
+import { NOTHING_LISTED, withPage, type LoadedPages } from './loaded-pages.ts';
 import { NotePictures } from './note-pictures.ts';
 import { searchRows } from '../../client/search-rows.ts';
 
@@ -32,10 +32,8 @@ const CHANGES_PAUSE_MS = 120;
 /** The delay before repeating a search while the index is incomplete. */
 const SEARCH_RETRY_MS = 3_000;
 
-const NOTHING_LISTED: LoadedPages = { rows: [], passed: new Set(), next: undefined, partial: [], isMaybeOld: false };
-
 type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
-  readonly client: Pick<Api, 'keys' | 'search' | 'summaries'>;
+  readonly client: Pick<Api, 'keys' | 'search' | 'summaries' | 'titles'>;
 };
 
 export class BucketBrowser {
@@ -61,6 +59,8 @@ export class BucketBrowser {
   readonly #prefix = $derived(this.folder + this.search);
 
   #read = $state.raw<LoadedPages>(NOTHING_LISTED);
+  #order = $state<ListOrder>('title');
+  #recent = NO_RECENT_ROWS;
   /** Full-text search results, shown after the rows whose title starts with the query. */
   #found = $state.raw<readonly KeyRow[]>([]);
   /** False if the search index was incomplete. */
@@ -79,8 +79,9 @@ export class BucketBrowser {
   #isClosed = false;
   readonly #changed = new Set<string>();
 
-  constructor(app: BrowserPorts, bucket: string) {
+  constructor(app: BrowserPorts, bucket: string, order: ListOrder = 'title') {
     this.#app = app;
+    this.#order = order;
     this.bucket = bucket;
     this.#pictures = this.#picturesOfNotes();
     this.#unsubscribes = [app.onEvent((event) => this.#onEvent(event)), app.onReconnect(() => void this.#readAgain())];
@@ -108,6 +109,7 @@ export class BucketBrowser {
     this.folder = folder;
     this.search = '';
     this.#found = [];
+    this.#recent = NO_RECENT_ROWS;
     this.#pictures.close();
     this.#pictures = this.#picturesOfNotes();
     this.selectedId = null;
@@ -119,6 +121,15 @@ export class BucketBrowser {
     const left = this.folder;
     this.enter(parentOf(left));
     this.selectedId = `folder:${left}`;
+  }
+
+  get order(): ListOrder {
+    return this.#order;
+  }
+
+  set order(order: ListOrder) {
+    this.#order = order;
+    void this.#readAgain();
   }
 
   /** Whether pictures that are embedded in notes are listed too. */
@@ -207,10 +218,10 @@ export class BucketBrowser {
         while (load === this.#load && read.next !== undefined && read.rows.length < count) {
           read = withPage(read, await this.#page(LATER_PAGE_ROWS, read.next), this.#shown);
         }
-        return read;
+        return { read, recent: await this.#moreRecent(NO_RECENT_ROWS, read.next, Math.min(count, LATER_PAGE_ROWS)) };
       },
-      (read) => {
-        this.#read = read;
+      ({ read, recent }) => {
+        [this.#read, this.#recent] = [read, recent];
         this.#show();
       },
     );
@@ -235,11 +246,30 @@ export class BucketBrowser {
     const limit = this.#read.rows.length <= PAGE_ROWS ? PAGE_ROWS : LATER_PAGE_ROWS;
     await this.#fetch(
       this.#load,
-      () => this.#page(limit, after),
-      (page) => {
-        this.#read = withPage(this.#read, page, this.#shown);
-        this.#list(appendEntries(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
+      async () => {
+        const page = await this.#page(limit, after);
+        return { page, recent: await this.#moreRecent(this.#recent, page.next, limit) };
       },
+      ({ page, recent }) => {
+        [this.#read, this.#recent] = [withPage(this.#read, page, this.#shown), recent];
+        if (this.#order === 'changed') this.#show();
+        else
+          this.#list(appendEntries(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
+      },
+    );
+  }
+
+  /** @param next The cursor of the listing in key order. A complete listing is sorted without the index. */
+  async #moreRecent(recent: RecentRows, next: string | undefined, limit: number): Promise<RecentRows> {
+    if (this.#order === 'title' || this.#isSearching || next === undefined) return NO_RECENT_ROWS;
+    if (recent !== NO_RECENT_ROWS && recent.next === undefined) return recent;
+    const range = {
+      ...(this.folder !== '' && { prefix: this.folder }),
+      ...(recent.next !== undefined && { after: recent.next }),
+    };
+    return withRecentPage(
+      recent,
+      await this.#app.client.titles({ bucket: this.bucket, order: 'changed', limit, ...range }),
     );
   }
 
@@ -301,6 +331,7 @@ export class BucketBrowser {
 
   /** Incomplete and very long lists keep the key order, because sorting in new rows would shift the visible ones. */
   #ordered(entries: readonly ListEntry[]): readonly ListEntry[] {
+    if (this.#order === 'changed' && !this.#isSearching) return sortByChange(entries, this.#recent, this.folder);
     if (this.next !== undefined) return entries;
     const ordered = this.#read.rows.length <= ORDERED_ROWS_MAX ? sortEntries(entries) : entries;
     const there = new Set(this.#found.length === 0 ? [] : this.#read.rows.map(({ key }) => key));
@@ -359,6 +390,11 @@ export class BucketBrowser {
     const { rows, next } = this.#read;
     const last = rows.at(-1);
     const beyond = next !== undefined && last !== undefined && key > last.key;
+    if (this.#recent !== NO_RECENT_ROWS)
+      this.#recent = {
+        ...this.#recent,
+        rows: withoutKey(this.#recent.rows, key).concat(row?.key === key ? [row] : []),
+      };
     if (row?.key !== key) this.#read = { ...this.#read, rows: withoutKey(rows, key) };
     else if (!beyond) {
       this.#pictures.onRowWritten(row);
@@ -366,40 +402,4 @@ export class BucketBrowser {
     }
     this.#show();
   }
-}
-
-/** The pages of a list loaded so far. A subfolder is shown as one row, so the keys of a large subfolder are skipped. */
-
-interface LoadedPages {
-  /** In key order, without the skipped keys of the folders in `passed`. */
-  readonly rows: readonly KeyRow[];
-  readonly passed: ReadonlySet<string>;
-  /** The cursor of the next page; `undefined` at the end. */
-  readonly next: string | undefined;
-  /** Partitions with no reachable owner. */
-  readonly partial: readonly number[];
-  /** Some partition was read from too few devices, so rows may be stale. */
-  readonly isMaybeOld: boolean;
-}
-
-/**
- * Appends a page.
- * @param folder The open folder; `undefined` for a flat list, which skips nothing.
- */
-function withPage(
-  { rows, passed, partial, isMaybeOld }: LoadedPages,
-  page: KeyPage,
-  folder: string | undefined,
-): LoadedPages {
-  const read = {
-    rows: rows.concat(page.keys),
-    passed,
-    partial: [...new Set([...partial, ...(page.partial ?? [])])],
-    next: page.next,
-    isMaybeOld: isMaybeOld || page.maybeStale === true,
-  };
-  const passes = page.next === undefined || folder === undefined ? undefined : folderToSkip(read.rows, folder);
-  // Skip each folder only once: keys that contain the highest characters can sort after the skip cursor.
-  if (passes === undefined || passed.has(passes)) return read;
-  return { ...read, passed: new Set([...passed, passes]), next: lastKeyIn(passes) };
 }

@@ -23,6 +23,11 @@ export default {
     newNoteTitle: 'Neue Notiz (n)',
     showList: 'Als Liste anzeigen',
     showTable: 'Als Tabelle anzeigen',
+    sortBy: `{ $order ->
+      [changed] Nach letzter Änderung sortieren
+     *[title] Nach Titel sortieren
+    }`,
+    sortOrder: 'Reihenfolge',
     search: 'In diesem Ordner suchen',
     conflictTitle: 'Konflikt',
     conflictLabel: 'mit Konflikt',

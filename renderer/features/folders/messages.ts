@@ -21,6 +21,11 @@ export const t = translator('folders', {
   newNoteTitle: 'New note (n)',
   showList: 'Show as a list',
   showTable: 'Show as a table',
+  sortBy: `{ $order ->
+    [changed] Sort by last change
+   *[title] Sort by title
+  }`,
+  sortOrder: 'Order',
   search: 'Find in this folder',
   conflictTitle: 'To merge',
   conflictLabel: 'to merge',

@@ -80,6 +80,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'search',
     'status',
     'summaries',
+    'titles',
   ]);
 });
 

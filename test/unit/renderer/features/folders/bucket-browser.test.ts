@@ -41,8 +41,11 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
     partial: [] as number[],
     writtenAt: '2026-11-20T14:02:00.000Z',
     summed: 0,
+    /** The times of keys that were written at another time than `writtenAt`. */
+    times: new Map<string, string>(),
     texts: new Map<string, string>(),
   };
+  const dated = (key: string): KeyRow => ({ ...row(key), writtenAt: world.times.get(key) ?? world.writtenAt });
   const waiting: (() => void)[] = [];
   const handlers = new Set<(event: ApiEvent) => void>();
   const api = {
@@ -54,7 +57,7 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
       if (world.holds) await new Promise<void>((resolve) => waiting.push(resolve));
       if (world.fails) throw new Error('nobody answers');
       return {
-        keys: page.map((key) => ({ ...row(key), writtenAt: world.writtenAt })),
+        keys: page.map(dated),
         ...(all.length > limit && { next: page.at(-1) ?? '' }),
         ...(world.partial.length > 0 && { partial: world.partial }),
       };
@@ -77,10 +80,18 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
       }));
     return { hits, complete: true };
   };
+  const titles: Api['titles'] = async ({ prefix = '', after = '0', limit = 100 }) => {
+    const all = world.keys
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => ({ ...dated(key), bucket: 'b' }))
+      .sort((a, b) => Date.parse(b.writtenAt) - Date.parse(a.writtenAt));
+    const end = Number(after) + limit;
+    return { keys: all.slice(Number(after), end), complete: true, ...(end < all.length && { next: String(end) }) };
+  };
   const open = async (): Promise<InstanceType<typeof BucketBrowser>> => {
     const made = new BucketBrowser(
       {
-        client: { ...api, search, summaries },
+        client: { ...api, search, summaries, titles },
         firstPage,
         onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
         onReconnect: () => () => undefined,
@@ -377,4 +388,29 @@ test('WN-228 a folder with only pictures is listed immediately', async () => {
   const { world, open } = await setUp(['a.png', 'b.png']);
   assert.equal((await open()).entries.length, 2);
   assert.equal(world.summed, 0);
+});
+
+test('WN-244 the last changes lead a long list before their pages are loaded', async () => {
+  const { world, open, tell } = await setUp([...many(3_000), 'z/note']);
+  const at = (day: number): string => `2026-12-0${day}T00:00:00.000Z`;
+  world.times = new Map([
+    [name(2_999), at(1)],
+    [name(5), at(2)],
+    ['z/note', at(3)],
+    [name(0), '2020-01-01T00:00:00.000Z'],
+  ]);
+  const browser = await open();
+  browser.order = 'changed';
+  await settle();
+  assert.deepEqual(shown(browser.entries).slice(0, 3), ['z/ 1+', name(5), name(2_999)]);
+  assert.ok(!shown(browser.entries).includes(name(0)), 'newer keys are not loaded yet');
+  world.times.set(name(2_000), at(4));
+  world.keys = world.keys.filter((key) => key !== name(2_999));
+  await tell(name(2_000), name(2_999));
+  const first = shown(browser.entries).slice(1, 4);
+  assert.deepEqual(first.slice(0, 2), [name(2_000), name(5)]);
+  assert.ok(!first.includes(name(2_999)));
+  assert.equal(await browser.readAll(), true);
+  const all = shown(browser.entries);
+  assert.deepEqual([all.length, all.slice(0, 3), all.at(-1)], [3_000, ['z/ 1', name(2_000), name(5)], name(0)]);
 });
