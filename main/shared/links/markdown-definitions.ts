@@ -34,6 +34,7 @@ let current = NONE;
 /** The definitions of the enclosing note while `parsePart` runs. */
 let inherited = NONE;
 
+/** An incremental parse returns the same object as long as the definitions are unchanged. */
 export function definitionsOf(tree: Tree): Definitions {
   return tree.prop(DEFINITIONS) ?? NONE;
 }
@@ -116,8 +117,10 @@ const withDefinitions: ParseWrapper = (inner, input, fragments, ranges) => {
       // A partial tree lacks the definitions after its end, so it can only add labels.
       const isPartial = inner.stoppedAt !== null && tree.length < input.length;
       const found = new Map([...(isPartial ? assumed : inherited), ...definitionsIn(tree, input)]);
-      if (haveSameLabels(found, assumed))
-        return new Tree(tree.type, tree.children, tree.positions, tree.length, [[DEFINITIONS, found]]);
+      if (haveSameLabels(found, assumed)) {
+        const isSame = [...found].every(([label, address]) => assumed.get(label) === address);
+        return new Tree(tree.type, tree.children, tree.positions, tree.length, [[DEFINITIONS, isSame ? assumed : found]]);
+      }
       foundBefore.set(input, found);
       parse = inner.parser.createParse(input, [], ranges);
       if (inner.stoppedAt !== null) parse.stopAt(inner.stoppedAt);

@@ -3,7 +3,7 @@ import { syntaxTree } from '@codemirror/language';
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/clipboard-cells.ts';
-import { definitionsOf } from '../../../main/shared/links/markdown-definitions.ts';
+import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
 import { colorOf } from '../../ui/hue.ts';
@@ -22,6 +22,8 @@ import {
   type Table,
 } from '../text/table-text.ts';
 import { t } from './messages.ts';
+
+const drawnWith = new WeakMap<Element, Definitions>();
 
 interface Place {
   readonly row: number;
@@ -196,10 +198,13 @@ export class TableDom {
     const theirs = part && remoteTextWithin(this.#theirs, this.#table.text, part.from, part.to);
     if (theirs !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
     const seen = theirs === undefined ? text : toRead(theirs.text.trim());
-    if (words.dataset['of'] === seen) return;
+    // The definitions of reference links and footnotes may have changed.
+    const definitions = definitionsOf(syntaxTree(this.#view.state));
+    if (words.dataset['of'] === seen && (drawnWith.get(words) === definitions || !seen.includes('['))) return;
+    drawnWith.set(words, definitions);
     words.dataset['of'] = seen;
     words.replaceChildren(
-      ...draw(inlinePiecesOf(seen, definitionsOf(syntaxTree(this.#view.state))), this.#parts),
+      ...draw(inlinePiecesOf(seen, definitions), this.#parts),
       '\u200b',
     );
   }

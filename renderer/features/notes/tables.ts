@@ -12,6 +12,7 @@ import {
 } from '@codemirror/state';
 import { Decoration, EditorView, keymap, WidgetType, type Command, type DecorationSet } from '@codemirror/view';
 import type { Tree } from '@lezer/common';
+import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import type { DrawParts } from './draw.ts';
 import { TableDom } from './table-dom.ts';
 import { setRemoteMarks } from './remote-marks.ts';
@@ -27,16 +28,19 @@ class TableWidget extends WidgetType {
   readonly table: Table;
   readonly #isReadOnly: boolean;
   readonly #parts: DrawParts;
+  /** A cell's reference links and footnotes depend on the rest of the note. */
+  readonly #definitions: Definitions;
 
-  constructor(table: Table, isReadOnly: boolean, parts: DrawParts) {
+  constructor(table: Table, isReadOnly: boolean, parts: DrawParts, definitions: Definitions) {
     super();
+    this.#definitions = definitions;
     this.table = table;
     this.#isReadOnly = isReadOnly;
     this.#parts = parts;
   }
 
   override eq(other: TableWidget): boolean {
-    return this.table.text === other.table.text && this.#isReadOnly === other.#isReadOnly;
+    return this.table.text === other.table.text && this.#isReadOnly === other.#isReadOnly && this.#definitions === other.#definitions;
   }
 
   override toDOM(view: EditorView): HTMLElement {
@@ -172,7 +176,7 @@ function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationS
         name === 'Table' && state.doc.lineAt(from).from === from ? readTable(state.sliceDoc(from, to)) : null;
       if (table !== null && table.rows.length * table.aligns.length <= CELLS_MAX && state.doc.lineAt(to).to === to) {
         found.push(
-          Decoration.replace({ widget: new TableWidget(table, state.readOnly, parts), block: true }).range(from, to),
+          Decoration.replace({ widget: new TableWidget(table, state.readOnly, parts, definitionsOf(tree)), block: true }).range(from, to),
         );
       }
       return false;
