@@ -44,8 +44,9 @@ test('NT-42 NT-43 a note from another program is shown without its markup, and s
   const { page } = opened;
   const text = page.getByTestId('editor-text');
   await text.locator('td mark').waitFor();
-  const shown = await text.innerText();
-  assert.match(shown, /oak\.1 This is important\. #shed a\nb & © the plan/);
+  const shown = (await text.locator('.cm-line, td').allTextContents()).join('\n');
+  assert.equal(await text.locator('.cm-line', { hasText: 'oak' }).locator('br').count(), 1);
+  assert.match(shown, /oak\.1 This is important\. #shed ab & © the plan/);
   assert.doesNotMatch(shown, /\[!|\[\^|==|<br>|plan\.md|Tools/);
   assert.equal(await text.locator('.cm-tag[data-tag="shed"], td .cm-tag[data-tag="wood"]').count(), 2);
   await screenshotThemes(page, 'markdown');
@@ -74,7 +75,9 @@ test('NT-45 NT-46 typed text is shown as typed, and numbers follow in one undo s
   await page.keyboard.press('Control+End');
   await page.keyboard.type(typed);
   await page.keyboard.press('Control+Home');
-  await soon(async () => assert.equal((await text.innerText()).split('End')[1], typed));
+  await soon(async () =>
+    assert.equal((await text.locator('.cm-line').allTextContents()).join('\n').split('End')[1], typed),
+  );
   assert.equal(await text.locator('.note-h').count(), 0);
   await page.keyboard.press('Control+End');
   await page.keyboard.press('Backspace');

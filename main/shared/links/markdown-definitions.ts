@@ -119,7 +119,9 @@ const withDefinitions: ParseWrapper = (inner, input, fragments, ranges) => {
       const found = new Map([...(isPartial ? assumed : inherited), ...definitionsIn(tree, input)]);
       if (haveSameLabels(found, assumed)) {
         const isSame = [...found].every(([label, address]) => assumed.get(label) === address);
-        return new Tree(tree.type, tree.children, tree.positions, tree.length, [[DEFINITIONS, isSame ? assumed : found]]);
+        return new Tree(tree.type, tree.children, tree.positions, tree.length, [
+          [DEFINITIONS, isSame ? assumed : found],
+        ]);
       }
       foundBefore.set(input, found);
       parse = inner.parser.createParse(input, [], ranges);

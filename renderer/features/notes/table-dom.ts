@@ -203,10 +203,7 @@ export class TableDom {
     if (words.dataset['of'] === seen && (drawnWith.get(words) === definitions || !seen.includes('['))) return;
     drawnWith.set(words, definitions);
     words.dataset['of'] = seen;
-    words.replaceChildren(
-      ...draw(inlinePiecesOf(seen, definitions), this.#parts),
-      '\u200b',
-    );
+    words.replaceChildren(...draw(inlinePiecesOf(seen, definitions), this.#parts), '\u200b');
   }
 
   #bar(): HTMLElement {

@@ -40,7 +40,11 @@ class TableWidget extends WidgetType {
   }
 
   override eq(other: TableWidget): boolean {
-    return this.table.text === other.table.text && this.#isReadOnly === other.#isReadOnly && this.#definitions === other.#definitions;
+    return (
+      this.table.text === other.table.text &&
+      this.#isReadOnly === other.#isReadOnly &&
+      this.#definitions === other.#definitions
+    );
   }
 
   override toDOM(view: EditorView): HTMLElement {
@@ -176,7 +180,10 @@ function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationS
         name === 'Table' && state.doc.lineAt(from).from === from ? readTable(state.sliceDoc(from, to)) : null;
       if (table !== null && table.rows.length * table.aligns.length <= CELLS_MAX && state.doc.lineAt(to).to === to) {
         found.push(
-          Decoration.replace({ widget: new TableWidget(table, state.readOnly, parts, definitionsOf(tree)), block: true }).range(from, to),
+          Decoration.replace({
+            widget: new TableWidget(table, state.readOnly, parts, definitionsOf(tree)),
+            block: true,
+          }).range(from, to),
         );
       }
       return false;

@@ -107,7 +107,8 @@ function accidentAt(transaction: Transaction, state: EditorState, added: ChangeS
     from: Math.max(0, typed.from - 1),
     to: doc.lineAt(typed.to).to,
     enter(ref) {
-      if (places.length > 0) return false;
+      // A table cell is edited as Markdown, and writes its own escapes.
+      if (places.length > 0 || ref.name === 'Table') return false;
       const { name, from, to, node } = ref;
       if ((name === 'Escape' || name === 'HardBreak') && doc.sliceString(from, from + 1) === '\\') {
         if (from <= typed.to && !deliberate.has(from) && isNew(ref) && !isInOpenLiteral(state, tree, from))

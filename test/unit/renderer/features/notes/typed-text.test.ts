@@ -77,6 +77,7 @@ test('NT-45 deliberate Markdown, code and links get no escapes', () => {
     'Title\n===',
   ])
     assert.equal(typed(text), text);
+  assert.equal(typed('| a |\n| - |\n| 3\\|4 |').split('\n')[2], '| 3\\|4 |');
   assert.equal(typed('Present\n---'), 'Present\n\n---');
   assert.equal(typed('**2*4**'), String.raw`**2\*4**`);
 });
