@@ -52,6 +52,13 @@ export type Lane = 'quorum' | 'bulk';
  * files.
  */
 export const PARTS_BUCKET = '.ringleaf-file-parts';
+/** The bucket that records where keys were moved to. */
+export const MOVES_BUCKET = '.ringleaf-moves';
+
+/** Lists and events omit the product's own buckets. */
+export function isInternalBucket(bucket: BucketName): boolean {
+  return bucket === PARTS_BUCKET || bucket === MOVES_BUCKET;
+}
 
 /** File parts are large and come in bursts, so they use the bulk lane. */
 export function laneOfBucket(bucket: BucketName): Lane {

@@ -6,6 +6,7 @@ import type { Call } from '../engine/call.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
+import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
@@ -17,6 +18,7 @@ export type CallHost = BackupHost &
   DeviceHost &
   FilesHost &
   LinksHost &
+  JobsHost &
   RecordsHost &
   SearchHost &
   SheetsHost &
@@ -26,6 +28,7 @@ export type CallHost = BackupHost &
 const DECLARED = {
   ...RECORD_CALLS,
   ...HISTORY_CALLS,
+  ...JOB_CALLS,
   ...FILE_CALLS,
   ...SEARCH_CALLS,
   ...LINK_CALLS,

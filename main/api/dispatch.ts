@@ -2,13 +2,14 @@
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
-import { readKey, toApiEvent, toReadResult, whoIn } from '../engine/outcomes.ts';
+import { readKey, toApiEvent } from '../engine/outcomes.ts';
 import { engineOf } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import { writeKey } from '../files/calls.ts';
 import type { FileLinks } from '../files/file-links.ts';
 import type { Files } from '../files/files.ts';
 import { checkParams, writeParams } from '../formats/schemas.ts';
+import { withMoves } from '../moves/reads.ts';
 import type { Metrics } from '../status/metrics.ts';
 import { CALLS, type CallHost } from './calls.ts';
 
@@ -44,7 +45,7 @@ export interface Dispatch {
 export interface BytesRead {
   readonly outcome: ReadOutcome;
   /** Converts the outcome to the result of `get`. */
-  result(): ReadResult;
+  result(): Promise<ReadResult>;
 }
 
 export function createDispatch(backend: Backend): Dispatch {
@@ -72,7 +73,7 @@ export function createDispatch(backend: Backend): Dispatch {
       measured('get', async () => {
         const checked = checkParams(CALLS.get.params, params);
         const outcome = await readKey(engineOf(backend), checked);
-        return { outcome, result: () => toReadResult(outcome, whoIn(backend.engine())) };
+        return { outcome, result: () => withMoves(engineOf(backend), checked, outcome) };
       }),
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
     engine: () => engineOf(backend),
@@ -85,7 +86,15 @@ export function createDispatch(backend: Backend): Dispatch {
 }
 
 function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => void {
-  const listen = (): (() => void) | undefined => backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
+  const listen = (): (() => void) | undefined => {
+    const stopEngine = backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
+    if (stopEngine === undefined) return undefined;
+    const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
+    return () => {
+      stopEngine();
+      stopJobs();
+    };
+  };
   let stopNotices = listen();
   const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
   const stopDoor = backend.onDoor(() => handler({ type: 'door' }));

@@ -38,6 +38,15 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
     options: ['context', 'r', ...WRITING],
   },
   undelete: { words: 'BUCKET KEY', does: 'restore a deleted key and the files that it links to' },
+  mv: {
+    words: 'BUCKET KEY TO_BUCKET TO_KEY',
+    does: 'move a key with its history and attachments, and rewrite the links to it',
+    options: ['folder'],
+    more: 'With --folder the keys are prefixes, and "" is the whole bucket.',
+  },
+  duplicate: { words: 'BUCKET KEY', does: 'copy a key to an unused name beside it' },
+  'del-all': { words: 'BUCKET PREFIX', does: 'delete every key that starts with PREFIX' },
+  jobs: { words: '[stop|undo] [JOB]', does: 'list the jobs of mv and del-all, or stop or undo one' },
   resolve: {
     words: 'BUCKET KEY [VALUE]',
     does: 'replace all siblings by one value',
@@ -157,6 +166,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   respelled: ['', 'a row called 7 is about the record 007, as spreadsheets write such names'],
   reachable: ['', 'a backup of what can be read now, also while few devices are there'],
   deleted: ['', 'deleted keys too'],
+  folder: ['', 'the keys are prefixes'],
   force: ['', 'do not wait until others have everything'],
   forget: ['', 'dial this address no more'],
   words: ['', 'the six words by which people compare their devices'],

@@ -8,6 +8,7 @@ type Command = (call: Invocation) => Promise<ExitCode>;
 
 const keys = () => import('./key-commands.ts');
 const team = () => import('./team-commands.ts');
+const moving = () => import('./job-commands.ts');
 const linking = () => import('./link-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
@@ -20,6 +21,10 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   patch: async () => (await keys()).patch,
   del: async () => (await keys()).del,
   undelete: async () => (await keys()).undelete,
+  mv: async () => (await moving()).mv,
+  duplicate: async () => (await moving()).duplicate,
+  'del-all': async () => (await moving()).deleteAll,
+  jobs: async () => (await moving()).jobs,
   resolve: async () => (await keys()).resolve,
   history: async () => (await keys()).history,
   restore: async () => (await keys()).restore,

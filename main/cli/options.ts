@@ -30,6 +30,7 @@ export const OPTIONS = {
   respelled: { type: 'boolean' },
   reachable: { type: 'boolean' },
   deleted: { type: 'boolean' },
+  folder: { type: 'boolean' },
   force: { type: 'boolean' },
   forget: { type: 'boolean' },
   words: { type: 'boolean' },
@@ -50,6 +51,7 @@ export type OptionName = Exclude<
   | 'respelled'
   | 'reachable'
   | 'deleted'
+  | 'folder'
   | 'force'
   | 'forget'
   | 'words'

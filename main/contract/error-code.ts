@@ -19,6 +19,8 @@ export type ErrorCode =
   | 'ALREADY_IN_TEAM'
   | 'FOREIGN_RECORDS'
   | 'HAS_SIBLINGS'
+  | 'KEY_EXISTS'
+  | 'CHANGED_MEANWHILE'
   | 'INVITE_INVALID'
   | 'INVITE_REFUSED'
   | 'INVITE_USED'
@@ -45,4 +47,6 @@ export interface ApiErrorBody {
   readonly away?: readonly string[];
   /** With `NOT_FOUND` for a deleted key: the context of the deletion, for writing the key again. */
   readonly context?: string;
+  /** With `NOT_FOUND` for a moved key: where its value is now. */
+  readonly movedTo?: { readonly bucket: string; readonly key: string };
 }

@@ -8,6 +8,7 @@ import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { LinkCalls } from './links.ts';
+import type { Job, MoveCalls } from './moves.ts';
 import type { CopyInfo, MergingKey, RecordCalls } from './records.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
@@ -23,6 +24,7 @@ export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
 export type * from './links.ts';
+export type * from './moves.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
 export type * from './search.ts';
@@ -37,6 +39,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
   HistoryCalls &
+  MoveCalls &
   FileCalls &
   SearchCalls &
   LinkCalls &
@@ -73,6 +76,8 @@ export type ApiEvent =
       TypingWindow,
       'unsaved'
     >)
+  /** A job made progress or ended. */
+  | { readonly type: 'job'; readonly job: Job }
   /** A member joined, left, went offline or came back. */
   | { readonly type: 'members' }
   /** A phone was added, removed, connected or disconnected. */

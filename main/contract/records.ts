@@ -110,8 +110,13 @@ export interface Sibling {
   readonly writtenByPerson: string | null;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
-  /** `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand. */
-  readonly origin?: 'merged' | 'apart';
+  /**
+   * `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand.
+   * `moved`: the copy or the deletion that a move wrote.
+   */
+  readonly origin?: 'merged' | 'apart' | 'moved';
+  /** In a history: the key that the version was written under, if the record has moved since. */
+  readonly at?: KeyName;
   /**
    * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the
    * file.
@@ -161,6 +166,10 @@ export interface ReadResult {
   readonly base?: Sibling;
   /** Some siblings share a later ancestor than `base`. Compared with `base`, a reverted change looks like no change. */
   readonly baseIsOld?: true;
+  /** The record has moved to this key. A value among `siblings` is a late edit that is about to follow it. */
+  readonly movedTo?: KeyName;
+  /** Two people moved the record at the same time, and this was the other key. `keepTitle` or a move decides. */
+  readonly otherTitle?: KeyName;
   readonly replies: readonly Reply[];
   readonly needed: number;
   readonly acks: number;
@@ -206,6 +215,8 @@ export interface KeyRow {
   readonly writtenAt: string;
   /** All siblings are deletions. */
   readonly deleted?: true;
+  /** With `deleted`: the key was moved away. */
+  readonly moved?: true;
   /** The value is a large file stored in parts. `contentType` and `size` describe the file. */
   readonly isFile?: true;
 }

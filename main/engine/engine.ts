@@ -58,7 +58,10 @@ export interface RingSnapshot {
 export interface Engine {
   /** Never rejects for an expected failure. */
   execute(command: Command): Promise<Outcome>;
+  /** Omits the product's own buckets. */
   onNotice(handler: (notice: Notice) => void): () => void;
+  /** Reports each key that gains a sibling, in any bucket. */
+  onConflict(handler: (name: { readonly bucket: BucketName; readonly key: string }) => void): () => void;
   members(): readonly MemberSnapshot[];
   /** Returns a member's device name in constant time; empty if unknown. */
   nameOf(member: MemberId): string;

@@ -39,10 +39,12 @@ const SKIP_QUORUM_MS = 5_000;
 export class BulkAccess {
   readonly #engine: Pick<Engine, 'execute'>;
   readonly #fallback: boolean;
+  readonly #nowMs: () => number;
   #skipQuorumUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(engine: Pick<Engine, 'execute'>, fallback: boolean) {
+  constructor(engine: Pick<Engine, 'execute'>, fallback: boolean, nowMs = () => performance.now()) {
     this.#engine = engine;
+    this.#nowMs = nowMs;
     this.#fallback = fallback;
   }
 
@@ -76,11 +78,11 @@ export class BulkAccess {
   ): Promise<Extract<Outcome, { readonly kind: Kind }>> {
     const run = async (command: Command) => expect(await executeWithRetry(this.#engine, command), kind);
     if (!this.#fallback) return run(withQuorum);
-    if (performance.now() < this.#skipQuorumUntilMs) return run(withoutQuorum);
+    if (this.#nowMs() < this.#skipQuorumUntilMs) return run(withoutQuorum);
     return orWithoutQuorum(
       () => run(withQuorum),
       () => {
-        this.#skipQuorumUntilMs = performance.now() + SKIP_QUORUM_MS;
+        this.#skipQuorumUntilMs = this.#nowMs() + SKIP_QUORUM_MS;
         return run(withoutQuorum);
       },
     );

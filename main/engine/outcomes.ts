@@ -1,4 +1,5 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
+import { isInternalBucket } from '../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -35,7 +36,7 @@ import type {
 } from '../contract/index.ts';
 import { memberWords } from '../formats/member-words.ts';
 import { toTypingWindow } from '../formats/unsaved.ts';
-import { encodeValue } from '../formats/values.ts';
+import { encodeValue, MOVED_TYPE } from '../formats/values.ts';
 import { t } from '../shared/messages/errors.ts';
 
 /** A member's device name and user name. Empty until its record arrives. */
@@ -69,10 +70,6 @@ export async function execute<K extends Outcome['kind']>(
 
 export function readKey(engine: Engine, { here: isHere = false, ...params }: Params<'get'>): Promise<ReadOutcome> {
   return execute(engine, { kind: 'get', ...params, isHere }, 'read');
-}
-
-export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
-  return toHistoryResult(await execute(engine, { kind: 'history', ...params }, 'history'), whoIn(engine));
 }
 
 function isKind<K extends Outcome['kind']>(
@@ -149,13 +146,13 @@ export function toHistoryResult(outcome: HistoryOutcome, whoIs: WhoIs): HistoryR
   };
 }
 
-function toSibling(sibling: ReadSibling, whoIs: WhoIs): Sibling {
-  const { value, contentType, dot, writtenBy, writtenAt, origin } = sibling;
+function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Sibling {
+  const { value, contentType, dot, writtenBy, writtenAt, origin, at } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
   return {
     ...(value === undefined ? { value: null, encoding: 'utf8' as const } : shownValue(value, contentType)),
-    contentType,
+    contentType: value === undefined ? '' : contentType,
     deleted: value === undefined,
     dot,
     writtenBy,
@@ -163,6 +160,7 @@ function toSibling(sibling: ReadSibling, whoIs: WhoIs): Sibling {
     writtenByPerson: person,
     writtenAt: toIso(writtenAt),
     ...(origin && { origin }),
+    ...(at && { at }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }
@@ -192,23 +190,28 @@ export function toKeyPage({ entries, next, partial, isMaybeStale, away }: ListOu
 
 export function toConflictPage({ entries, next, partial }: ConflictsOutcome): ConflictPage {
   return {
-    conflicts: entries.map(({ bucket, entry }) => ({ bucket, ...toKeyRow(entry) })),
+    conflicts: entries
+      .filter(({ bucket }) => !isInternalBucket(bucket))
+      .map(({ bucket, entry }) => ({ bucket, ...toKeyRow(entry) })),
     ...(next === undefined ? {} : { next: toCursor(next) }),
     ...(partial.length === 0 ? {} : { partial }),
   };
 }
 
-export function toKeyRow(entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'isFile'>>): KeyRow {
+export function toKeyRow(
+  entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'moved' | 'isFile'>>,
+): KeyRow {
   const { key, live, siblings, contentType, size, writtenBy, writtenAt } = entry;
   const file = fileFactsOf(contentType);
   return {
     key,
     siblings,
-    contentType: file?.contentType ?? contentType,
+    contentType: live === 0 ? '' : (file?.contentType ?? contentType),
     size: file?.size ?? size,
     writtenBy,
     writtenAt: toIso(writtenAt),
     ...(live === 0 && { deleted: true }),
+    ...(live === 0 && contentType === MOVED_TYPE && { moved: true }),
     ...(file !== undefined && { isFile: true }),
   };
 }

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
-import { expect, readHistory, readKey, toReadResult, toWriteResult, whoIn } from '../engine/outcomes.ts';
+import { expect, readKey, toReadResult, toWriteResult, whoIn } from '../engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { readBeginning, readText } from '../formats/charset.ts';
 import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../formats/manifest.ts';
@@ -24,6 +24,7 @@ import {
   writeOptions,
   type writeParams,
 } from '../formats/schemas.ts';
+import { readHistory } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
 import { findVersion } from './one-version.ts';

@@ -1,8 +1,11 @@
 /** Converts values losslessly between bytes and JSON strings. */
+import { isUtf8 } from 'node:buffer';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
+import type { ReadSibling } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
 import { isWellFormed } from './names.ts';
+import type { Version } from '../shared/merge/versions.ts';
 import { t } from '../shared/messages/errors.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -10,6 +13,8 @@ const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
 const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
 
 export const DEFAULT_CONTENT_TYPE = 'application/octet-stream';
+/** The content type of the deletion that a move leaves. It lets a list tell moved keys from deleted ones. */
+export const MOVED_TYPE = 'application/x.ringleaf-moved';
 
 /** Encodes valid UTF-8 as text, and anything else as base64. */
 export function encodeValue(bytes: Uint8Array): { readonly value: string; readonly encoding: Encoding } {
@@ -18,6 +23,13 @@ export function encodeValue(bytes: Uint8Array): { readonly value: string; readon
   } catch {
     return { value: Buffer.from(bytes).toString('base64'), encoding: 'base64' };
   }
+}
+
+/** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */
+export function mergeVersionOf({ dot, value, contentType }: ReadSibling): Version {
+  const known = { dot, contentType, deleted: value === undefined };
+  if (value === undefined) return { ...known, value: null, encoding: 'utf8' };
+  return isUtf8(value) ? { ...known, ...encodeValue(value) } : { ...known, value: '', encoding: 'base64' };
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */

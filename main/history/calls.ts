@@ -1,6 +1,7 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
-import { readHistory } from '../engine/outcomes.ts';
+import { keepingFiles } from '../files/keeping-files.ts';
+import { readHistory } from '../moves/reads.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import {
   bucket,
@@ -37,6 +38,9 @@ const restoredKey = v.strictObject({
   was: dot,
   then: optional(dot),
 });
+
+/** A restored version of a file may come from an earlier key. */
+const restoring = (host: WriteHost) => keepingFiles(engineOf(host), host.session.files);
 
 export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
@@ -76,7 +80,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
       path: '/v1/buckets/:bucket/restore',
       query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
     },
-    handle: (host, params) => restoreBucket(engineOf(host), { prefix: '', dryRun: false, ...params }),
+    handle: (host, params) => restoreBucket(restoring(host), { prefix: '', dryRun: false, ...params }),
   },
   restorePart: {
     params: v.strictObject({
@@ -86,10 +90,10 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
       after: optional(key),
       only: optional(list(key, RESTORED_MAX)),
     }),
-    handle: (host, params) => restorePart(engineOf(host), params),
+    handle: (host, params) => restorePart(restoring(host), params),
   },
   undoRestore: {
     params: v.strictObject({ bucket, restored: list(restoredKey, RESTORED_MAX) }),
-    handle: (host, { bucket, restored }) => undoRestore(engineOf(host), bucket, restored),
+    handle: (host, { bucket, restored }) => undoRestore(restoring(host), bucket, restored),
   },
 });

@@ -3,6 +3,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../contract/index.ts';
 import type { Links } from '../links/links.ts';
 import { isFile } from '../shared/content-type.ts';
+import { t } from '../shared/messages/errors.ts';
 import { readHistory, readKey } from '../shared/reads.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
@@ -38,8 +39,10 @@ export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): 
   const name = { bucket, key };
   const [history, current] = await Promise.all([readHistory(api, name), readKey(api, name)]);
   if (current.siblings.some(({ deleted }) => !deleted)) return { undeleted: [] };
+  if (current.movedTo !== undefined)
+    throw new ApiError('NOT_FOUND', t.phrase('keyWasMoved'), { movedTo: current.movedTo });
   const last = lastValue(history.versions);
-  if (last === null) throw new ApiError('NOT_FOUND', 'No earlier version of this key is kept.');
+  if (last === null) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const undeleted = [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, name, last))];
   return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
 }
@@ -62,7 +65,8 @@ async function undeleteAttachments(
 ): Promise<readonly UndeletedKey[]> {
   const undeleteFile = async (name: KeyName): Promise<UndeletedKey | undefined> => {
     const current = await readKey(api, name);
-    if (current.siblings.length === 0 || current.siblings.some(({ deleted }) => !deleted)) return undefined;
+    if (current.siblings.length === 0 || current.siblings.some(({ deleted, origin }) => !deleted || origin === 'moved'))
+      return undefined;
     const last = lastValue((await readHistory(api, name)).versions);
     const isAttachment = last !== null && isFile(last.file?.contentType ?? last.contentType);
     return isAttachment ? writeOver(api, name, last, current) : undefined;

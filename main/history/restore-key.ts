@@ -8,6 +8,9 @@ import { ApiError } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
 import type { KeyName, RestoredKey } from '../contract/index.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { trailOf } from '../moves/trail.ts';
+import { isDeparture } from '../moves/writes.ts';
 
 export type KeyRestored =
   | { readonly is: 'unchanged' }
@@ -44,6 +47,8 @@ export class KeyRestorer {
     if (read === undefined) return { is: 'unknown' };
     const [history, now] = read;
     this.away.note(now);
+    // A restore keeps titles. The note is restored at its new key.
+    if (now.siblings.length > 0 && now.siblings.every(isDeparture)) return { is: 'unchanged' };
     const then = this.#stateAt(at, now.siblings, history, this.#engine.bucketSettings(name.bucket));
     if (then === 'unknown') {
       const isConflict = now.siblings.length > 1;
@@ -115,7 +120,8 @@ export class KeyRestorer {
   }
 
   #read(name: KeyName): Promise<readonly [HistoryOutcome, ReadOutcome]> {
-    return Promise.all([this.#reach.history(name), this.#reach.read(name)]);
+    const trail = async () => trailOf(movePortsOf(this.#engine), name, await this.#reach.history(name));
+    return Promise.all([trail(), this.#reach.read(name)]);
   }
 
   #write(

@@ -97,12 +97,12 @@ export class Links {
     return distinctNames([...(await index.deletedTargets(note, links)), ...unindexed]);
   }
 
-  /** Call this before the keys move. */
+  /** Call this after the keys have moved, and before any link is rewritten. */
   async planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
     const index = this.#search.linkIndex();
     const complete = await index.catchUp(MOVE_WAIT_MS);
     const known = await this.#withTargets(
-      moves.map(({ from }) => from),
+      moves.map(({ to }) => to),
       complete,
     );
     const buckets = [...new Set(moves.map(({ from }) => from.bucket))];

@@ -4,8 +4,8 @@ import {
   Driver,
   foundTeam,
   isActive,
+  isInternalBucket,
   isSignedIn,
-  PARTS_BUCKET,
   TEAM_NONCE_BYTES,
   TOKENS_PER_WEIGHT,
   admitMember,
@@ -181,10 +181,13 @@ async function openMembership(
     driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
   const engine: Engine = {
     execute: (command) => driver.execute(command),
-    // File parts are internal, so their changes are not reported.
     onNotice: (handler) =>
       driver.onNotice((notice) => {
-        if (!('bucket' in notice) || notice.bucket !== PARTS_BUCKET) handler(notice);
+        if (!('bucket' in notice) || !isInternalBucket(notice.bucket)) handler(notice);
+      }),
+    onConflict: (handler) =>
+      driver.onNotice((notice) => {
+        if (notice.kind === 'conflict') handler(notice);
       }),
     members,
     nameOf: (member) => driver.nameOf(member),

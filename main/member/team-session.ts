@@ -10,6 +10,10 @@ import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
+import { keepingFiles } from '../files/keeping-files.ts';
+import { Jobs } from '../jobs/jobs.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { movePortsOf } from '../moves/reads.ts';
 import { OpenedParts } from '../files/opened-parts.ts';
 import { Parts as FileParts } from '../files/parts.ts';
 import { UnreplicatedFiles } from '../files/unreplicated-files.ts';
@@ -43,6 +47,8 @@ export interface TeamSession extends TeamServices {
   readonly search: Pick<Search, 'find'>;
   readonly links: Links;
   readonly merging: Pick<AutoMerge, 'merge'>;
+  readonly moves: MovePorts;
+  readonly jobs: Jobs;
   readonly files: Files;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
@@ -134,12 +140,16 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     engine,
     log: init.log,
   });
-  const merging = new AutoMerge({ engine, self: identity.signer.member, log: init.log });
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce });
+  const moves = movePortsOf(keepingFiles(engine, files));
+  const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
+  const links = new Links({ engine, search });
+  const jobs = new Jobs({ engine, ports: moves, store, links, log: init.log });
+  await jobs.resume();
   const collector = new Collector({
     engine,
     parts: files.parts,
@@ -184,8 +194,10 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     lettingIn,
     invites,
     search,
-    links: new Links({ engine, search }),
+    links,
     merging,
+    moves,
+    jobs,
     files,
     online: network?.online ?? Promise.resolve(),
     addresses: () => network?.host?.addresses() ?? [],
@@ -195,6 +207,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     async stop() {
       for (const close of closers) close();
       await lettingIn.close();
+      jobs.close();
       merging.stop();
       collector.stop();
       scarce.stop();

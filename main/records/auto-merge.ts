@@ -1,11 +1,14 @@
 /** Runs `MergeScheduler` with the real clock and the member's engine. */
 import type { MemberId } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { settleMoves } from '../moves/settle.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 
 export interface AutoMergeInit {
-  readonly engine: Pick<Engine, 'execute' | 'onNotice' | 'bucketSettings' | 'ownersOf'>;
+  readonly engine: Pick<Engine, 'execute' | 'onConflict' | 'bucketSettings' | 'ownersOf'>;
+  readonly moves: MovePorts;
   readonly self: MemberId;
   readonly log: Log;
 }
@@ -14,7 +17,7 @@ export class AutoMerge {
   readonly #merges: MergeScheduler;
   readonly #stopNotices: () => void;
 
-  constructor({ engine, self, log }: AutoMergeInit) {
+  constructor({ engine, moves, self, log }: AutoMergeInit) {
     const failed = (error: unknown): void => log('warn', 'Versions of a key could not be merged.', { err: error });
     this.#merges = new MergeScheduler({
       self,
@@ -31,11 +34,10 @@ export class AutoMerge {
         return () => clearTimeout(timer);
       },
       nowMs: () => performance.now(),
+      settleMoves: (name, read) => settleMoves(moves, name, read),
       failed,
     });
-    this.#stopNotices = engine.onNotice((notice) => {
-      if (notice.kind === 'conflict') this.#merges.found(notice);
-    });
+    this.#stopNotices = engine.onConflict((name) => this.#merges.found(name));
   }
 
   stop(): void {

@@ -1,18 +1,9 @@
 /** Calls that read, write and list records, and that configure their buckets. */
 import * as v from 'valibot';
-import { ALL_KEYS, PARTS_BUCKET, type BucketSettings } from '../../p2p/index.ts';
+import { ALL_KEYS, isInternalBucket, type BucketSettings } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { BucketInfo, Api } from '../contract/index.ts';
-import {
-  execute,
-  readKey,
-  toConflictPage,
-  toKeyPage,
-  toReadResult,
-  toWriteResult,
-  whoIn,
-  readHistory,
-} from '../engine/outcomes.ts';
+import { execute, readKey, toConflictPage, toKeyPage, toWriteResult } from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -37,6 +28,7 @@ import {
 } from '../formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../formats/unsaved.ts';
 import { decodeValue } from '../formats/values.ts';
+import { readHistory, withMoves } from '../moves/reads.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { readCopies } from './copies.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
@@ -72,7 +64,7 @@ const jsonText = v.pipe(
 export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' | 'history'> {
   const engine = engineOf(host);
   return {
-    get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
+    get: async (params) => withMoves(engine, params, await readKey(engine, params)),
     put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
     delete: (params) =>
       withFallback(params, async (options) =>
@@ -224,7 +216,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     async handle(host) {
       const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
-      return { buckets: buckets.filter((name) => name !== PARTS_BUCKET), ...(partial.length > 0 && { partial }) };
+      return { buckets: buckets.filter((name) => !isInternalBucket(name)), ...(partial.length > 0 && { partial }) };
     },
   },
   getBucket: {

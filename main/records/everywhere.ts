@@ -3,7 +3,7 @@
  * once the team agrees. Buckets created by programs keep their replica count.
  */
 import type { BucketSettings } from '../../p2p/index.ts';
-import { DEFAULT_SETTINGS, PARTS_BUCKET } from '../../p2p/index.ts';
+import { DEFAULT_SETTINGS, isInternalBucket } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import type { EverywhereOffer } from '../contract/index.ts';
@@ -45,7 +45,7 @@ export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>
   ).size;
   const partly = buckets.filter((bucket) => {
     const { n } = engine.bucketSettings(bucket);
-    return bucket !== PARTS_BUCKET && n !== 'all' && n < machines;
+    return !isInternalBucket(bucket) && n !== 'all' && n < machines;
   });
   if (partly.length === 0) return null;
   return { folders: partly.length, ...(await sizeOf(engine, partly)) };
@@ -57,7 +57,7 @@ export async function answerEverywhere(engine: Commands, isWanted: boolean): Pro
   for (const bucket of isWanted ? buckets : []) {
     const { n, r, w } = engine.bucketSettings(bucket);
     // File parts are large, so their bucket keeps its replica count.
-    if (n === 'all' || bucket === PARTS_BUCKET) continue;
+    if (n === 'all' || isInternalBucket(bucket)) continue;
     // A quorum of `all` becomes the old replica count, because all devices of a team are seldom awake together.
     const settings = {
       n: EVERYWHERE.n,

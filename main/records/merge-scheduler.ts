@@ -12,7 +12,8 @@
  */
 import { createHash } from 'node:crypto';
 import { autoMerge, type Merged } from '../shared/merge/auto-merge.ts';
-import type { Version } from '../shared/merge/versions.ts';
+import { mergeVersionOf } from '../formats/values.ts';
+import type { Followed } from '../moves/follow.ts';
 import type {
   BucketSettings,
   Command,
@@ -22,6 +23,7 @@ import type {
   ReadOutcome,
   ReadSibling,
 } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { MERGED } from '../../p2p/write-id.ts';
 
@@ -35,6 +37,8 @@ export interface MergePorts {
   /** Starts a timer and returns a function that cancels it. */
   readonly after: (ms: number, run: () => void) => () => void;
   readonly nowMs: () => number;
+  /** Resolves the part of a conflict that moves have caused. Returns `undefined` if no move is involved. */
+  readonly settleMoves?: (name: KeyName, read: ReadOutcome) => Promise<Followed> | undefined;
   /** Reports an exception in the merge code. That key stays in conflict; other keys are still merged. */
   readonly failed: (error: unknown) => void;
 }
@@ -57,6 +61,8 @@ const MERGES_A_MINUTE = 10;
 const MINUTE_MS = 60_000;
 /** Limit on scheduled keys. The next scan picks up the rest. */
 const WAITING_MAX = 10_000;
+/** Delays between attempts while a move is still arriving. The periodic scan takes over after the last. */
+const RETRY_MS: readonly number[] = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000];
 const PAGE = 1_000;
 
 export class MergeScheduler {
@@ -64,6 +70,8 @@ export class MergeScheduler {
   readonly #waiting = new Map<string, () => void>();
   /** Times of the local merges of each key in the last minute. */
   readonly #merged = new Map<string, readonly number[]>();
+  /** The number of attempts for each key that waits for a move. */
+  readonly #retries = new Map<string, number>();
   /** Merges run one at a time. Requested merges go before scheduled ones. */
   readonly #asked: Job[] = [];
   readonly #queue: Job[] = [];
@@ -157,13 +165,45 @@ export class MergeScheduler {
   /** Another member has usually merged the key by now. Checking the local copy first avoids a quorum read. */
   #mergeIfLeft(name: KeyName, done: Done): void {
     this.#read({ kind: 'get', ...name, r: 'one', isHere: true }, (own) => {
-      if (own?.siblings.length === 1) done(true);
-      else this.#merge(name, done);
+      if (own?.siblings.length !== 1) return this.#merge(name, done);
+      this.#retries.delete(idOf(name));
+      done(true);
     });
   }
 
   #merge(name: KeyName, done: Done): void {
-    this.#read({ kind: 'get', ...name }, (read) => this.#mergeRead(name, read, done));
+    this.#read({ kind: 'get', ...name }, (read) => {
+      const settling =
+        read !== undefined && read.siblings.length > 1 ? this.#ports.settleMoves?.(name, read) : undefined;
+      if (settling === undefined) return this.#mergeRead(name, read, done);
+      const retry = (): void => {
+        this.#retry(name);
+        done(false);
+      };
+      settling.then(
+        ({ state, read: settled }) => {
+          if (state === 'waiting') return retry();
+          this.#retries.delete(idOf(name));
+          return state === 'one-note' ? this.#mergeRead(name, settled, done) : done(false);
+        },
+        (error: unknown) => {
+          if (!(error instanceof ApiError)) this.#ports.failed(error);
+          retry();
+        },
+      );
+    });
+  }
+
+  /** The writes of a move arrive in any order, and the last one causes no notice for this key. */
+  #retry(name: KeyName): void {
+    const id = idOf(name);
+    const tries = this.#retries.get(id) ?? 0;
+    const waitMs = RETRY_MS[tries];
+    if (waitMs === undefined || this.#retries.size >= WAITING_MAX) this.#retries.delete(id);
+    else {
+      this.#retries.set(id, tries + 1);
+      this.#after(waitMs, name);
+    }
   }
 
   #mergeRead(name: KeyName, read: ReadOutcome | undefined, done: Done): void {
@@ -241,12 +281,12 @@ export class MergeScheduler {
 }
 
 function mergedInRounds(siblings: readonly ReadSibling[], rounds: readonly MergeRound[]): Merged | undefined {
-  const versions = new Map(siblings.map((sibling) => [sibling.dot, versionOf(sibling)]));
+  const versions = new Map(siblings.map((sibling) => [sibling.dot, mergeVersionOf(sibling)]));
   let merged: Merged | undefined;
   for (const { of, base } of rounds) {
     merged = autoMerge(
       of.flatMap((dot) => versions.get(dot) ?? []),
-      versionOf(base),
+      mergeVersionOf(base),
     );
     const [dot] = of;
     if (merged === undefined || dot === undefined) return undefined;
@@ -264,21 +304,6 @@ function idOfMerge(siblings: readonly ReadSibling[], { value, contentType }: Mer
       .update(JSON.stringify([dots, contentType, value]))
       .digest('base64url')
   );
-}
-
-function versionOf({ dot, value, contentType }: ReadSibling): Version {
-  const text = value === undefined ? null : textIn(value);
-  const known = { dot, contentType, deleted: value === undefined };
-  return text === undefined ? { ...known, value: '', encoding: 'base64' } : { ...known, value: text, encoding: 'utf8' };
-}
-
-/** Returns `undefined` unless the bytes are valid UTF-8. */
-function textIn(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
 }
 
 function idOf({ bucket, key }: KeyName): string {

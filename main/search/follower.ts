@@ -7,7 +7,7 @@ import {
   CorruptRecordError,
   keyRef,
   LEAVES_PER_PARTITION,
-  PARTS_BUCKET,
+  isInternalBucket,
   storedKey,
   type KeyRef,
   type Store,
@@ -226,7 +226,7 @@ export class Follower {
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;
     // File parts are not searchable and may total gigabytes, so they are not read.
-    if (bucket === PARTS_BUCKET) return hash && { bucket, key, partition, leaf, hash, values: [] };
+    if (isInternalBucket(bucket)) return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
       const object = await this.#init.store.read(ref);
       const stored = object === undefined ? undefined : storedKey(ref, object, this.#init.showsLatest(bucket));

@@ -23,7 +23,7 @@ import {
   type Graph,
   type KnownKey,
 } from '../shared/links/graph.ts';
-import { planRelink } from '../shared/links/plan.ts';
+import { planRelinkAfter } from '../shared/links/plan.ts';
 import { folded, resolve, titleKey, type Title } from '../shared/links/resolve.ts';
 import { scan, tagKey, type Scanned } from '../shared/links/scan.ts';
 import type { Changed, ChangedQuery, Document, KeyName, LinkIndexCalls } from './protocol.ts';
@@ -106,7 +106,7 @@ export class LinkTables {
         return names.filter((name) => live.entryOf(name) === undefined);
       },
       backlinks: (name, known) => backlinksOf(graphWith(known), name),
-      planRelink: (moves, known) => planRelink(graphWith(known), moves),
+      planRelink: (moves, known) => planRelinkAfter(graphWith(known), moves),
       attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
       tags: (bucket) =>
         this.#sql.all<TagCount>(

@@ -9,6 +9,7 @@
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers, difference, EMPTY_CONTEXT, seenTwice, unionOf, upperEntries, withWrite } from './causal-context.ts';
+import { withoutMarks } from './marks.ts';
 import { onePerWrite } from './replaced-writes.ts';
 import type { StoredSibling } from './sibling.ts';
 
@@ -111,7 +112,7 @@ export function roundsOf(siblings: Round): readonly Round[] {
  */
 export function closestOf(siblings: Round): Round {
   const contexts = siblings.map(({ seen }) => seen);
-  const [more] = upperEntries(difference(seenTwice(contexts), commonTo(contexts)));
+  const [more] = upperEntries(withoutMarks(difference(seenTwice(contexts), commonTo(contexts))));
   if (more === undefined) return siblings;
   const [actor, counter] = more;
   return closestOf(siblings.filter(({ seen }) => covers(seen, { actor, counter })));
@@ -123,7 +124,7 @@ function commonTo([first = EMPTY_CONTEXT, ...others]: readonly CausalContext[]):
 
 /** Whether these versions cover every write that any two siblings share, so that no later common ancestor can exist. */
 function areLatestPossible(attempts: readonly StoredSibling[], contexts: readonly CausalContext[]): boolean {
-  const common = seenTwice(contexts);
+  const common = withoutMarks(seenTwice(contexts));
   const known = unionOf(attempts.map(({ seen, dot }) => withWrite(seen, dot)));
   return difference(common, known).upper.size === 0;
 }

@@ -7,6 +7,7 @@
  *     └────────────────── gapless chain ──────────────────┘
  */
 import { covers } from './causal-context.ts';
+import { withoutMarks } from './marks.ts';
 import type { StoredSibling } from './sibling.ts';
 
 /**
@@ -27,7 +28,7 @@ export function gaplessPrefix(
 /** Whether the latest writes in the version's context are all in `known`, or covered by a known ancestor. */
 export function hasKnownParents({ seen }: Pick<StoredSibling, 'seen'>, known: readonly StoredSibling[]): boolean {
   const before = known.filter(({ dot }) => covers(seen, dot));
-  return [...seen.upper].every(([actor, counter]) =>
+  return [...withoutMarks(seen).upper].every(([actor, counter]) =>
     before.some(
       (version) =>
         (version.dot.actor === actor && version.dot.counter >= counter) ||

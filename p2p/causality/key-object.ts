@@ -20,6 +20,7 @@ import type { ActorId, Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers, difference, EMPTY_CONTEXT, only, union, unionOf, upTo, withWrite } from './causal-context.ts';
 import { compareDots, sameDot } from './dot.ts';
+import { withoutMarks } from './marks.ts';
 import { distinctWrites, replacedBy } from './replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite, StoredSibling } from './sibling.ts';
 import { isLater } from './stamp.ts';
@@ -136,8 +137,8 @@ export function hasPast({ context, siblings }: KeyObject): boolean {
   const isNow = (actor: ActorId, counter: number): boolean =>
     siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter);
   return (
-    siblings.some(({ seen }) => seen.upper.size > 0) ||
-    [...context.upper].some(([actor, counter]) => !isNow(actor, counter))
+    siblings.some(({ seen }) => withoutMarks(seen).upper.size > 0) ||
+    [...withoutMarks(context).upper].some(([actor, counter]) => !isNow(actor, counter))
   );
 }
 

@@ -1,8 +1,10 @@
 /**
  * The commands that clients send to the engine, and their outcomes. Expected failures are outcomes, never exceptions.
  */
+import type { CausalContext } from '../causality/causal-context.ts';
 import type { IndexEntry } from '../ports.ts';
 import type { BucketName, BucketSettings, Copy, MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
+import type { WriteOrigin } from '../write-id.ts';
 
 export type Command =
   | {
@@ -29,6 +31,8 @@ export type Command =
       readonly contentType: string;
       /** The context token from a read. Without it, the write adds a sibling. */
       readonly context?: string;
+      /** Extends `context`. It is trusted, so it must come from this member's own reads, never from a client. */
+      readonly past?: CausalContext;
       /** Shared by all retries of a write, so that they create only one sibling. */
       readonly writeId?: string;
       readonly w?: WriteQuorumSpec;
@@ -127,7 +131,7 @@ export interface OpenWindow {
   readonly unsaved: string;
 }
 
-export interface ReadSibling {
+export interface SiblingFacts {
   /** `undefined` for a deletion. */
   readonly value: Uint8Array | undefined;
   readonly contentType: string;
@@ -138,14 +142,19 @@ export interface ReadSibling {
   readonly writtenAt: number;
   /** The writer had seen no earlier version of this key. */
   readonly isFirst?: true;
-  /** `merged`: an automatic merge. `apart`: a user undid such a merge. Absent for ordinary writes. */
-  readonly origin?: 'merged' | 'apart';
+  /** `merged`: an automatic merge. `apart`: a user undid such a merge. `moved`: a move. Absent for ordinary writes. */
+  readonly origin?: WriteOrigin;
+  /** Shared by all retries of a write. Empty if unknown. */
+  readonly writeId: string;
+}
+
+export interface ReadSibling extends SiblingFacts {
+  /** The writer's context. */
+  readonly past: CausalContext;
 }
 
 /** A sibling with all the metadata needed to recreate it elsewhere. */
-export interface BackupSibling extends ReadSibling {
-  /** Shared by all retries of a write. Empty if unknown. */
-  readonly writeId: string;
+export interface BackupSibling extends SiblingFacts {
   /** The writer's context as a token. Empty if it had seen nothing. */
   readonly seen: string;
   /** Orders writes in a last-writer-wins bucket. If absent, `writtenAt` is used. */
@@ -219,6 +228,7 @@ export interface HistoryOutcome {
   readonly kind: 'history';
   /** Covers the current siblings, which are not included in `versions`. */
   readonly context: string;
+  readonly siblings: readonly ReadSibling[];
   /** Newest first. */
   readonly versions: readonly EarlierVersion[];
   /**
@@ -388,6 +398,8 @@ export type Notice =
       readonly writtenAt: number;
       /** The latest sibling is an automatic merge. */
       readonly isMergedByItself?: true;
+      /** A move created or deleted the key. */
+      readonly isMove?: true;
     }
   | {
       readonly kind: 'copies';

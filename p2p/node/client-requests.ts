@@ -30,7 +30,7 @@ import { repairNow } from '../repair/repair-now.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
-import { parseContext, isRefused } from '../writes/client-context.ts';
+import { extendToken, isRefused, parseContext } from '../writes/client-context.ts';
 import type { Confirmations } from '../writes/confirmations.ts';
 import type { DotAllocator } from '../writes/dot-allocator.ts';
 import type { PutCoordinator } from '../writes/put-coordinator.ts';
@@ -270,7 +270,10 @@ export class ClientRequests {
     const settings = this.#team.buckets.settings(command.bucket);
     const w = command.w ?? settings.w;
     const ref = this.#team.keyRef(command.bucket, command.key);
-    const seen = parseContext({ seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator }, ref, command.context);
+    const reader = { seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator };
+    const token =
+      command.past === undefined ? command.context : extendToken(reader, ref, command.context, command.past);
+    const seen = parseContext(reader, ref, token);
     const refusal = !isPossible(w, settings.n)
       ? badQuorum('w', w, settings.n)
       : (command.value?.length ?? 0) > this.#kernel.config.valueBytesMax
@@ -296,7 +299,7 @@ export class ClientRequests {
       isLocal: true,
       respond,
     };
-    this.#parts.router.route(command.context, request);
+    this.#parts.router.route(token, request);
   }
 
   #setBucket({ bucket, settings: change }: CommandOf<'set-bucket'>, respond: (outcome: Outcome) => void): void {

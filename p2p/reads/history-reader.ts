@@ -333,6 +333,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   return {
     kind: 'history',
     context: tokenOfReading(team, ref, reading),
+    siblings: distinctWrites(siblings).map(readSibling),
     versions,
     unbroken: onePerWrite(gaplessPrefix(siblings, earlier, all)).length,
     replies: reading.replies.map(({ member, role }) => ({ member, role })),

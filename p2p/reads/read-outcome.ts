@@ -1,6 +1,7 @@
 /** Converts a reading to the outcome that clients receive. */
 import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
+import { withoutMarks } from '../causality/marks.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
 import type { StoredSibling } from '../causality/sibling.ts';
 import type { ReadOutcome, ReadSibling } from '../kernel/commands.ts';
@@ -44,7 +45,9 @@ export function readSibling(sibling: StoredSibling): ReadSibling {
     dot: dotName(dot),
     writtenBy,
     writtenAt,
-    ...(seen.upper.size === 0 && { isFirst: true }),
+    writeId,
+    past: seen,
+    ...(withoutMarks(seen).upper.size === 0 && { isFirst: true }),
     ...(origin && { origin }),
   };
 }

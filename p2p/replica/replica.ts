@@ -8,6 +8,7 @@
 import { bytesEqual, xorBytes } from '../bytes/bytes.ts';
 import { type CausalContext, covers } from '../causality/causal-context.ts';
 import { EMPTY_OBJECT, liveSiblings, merge, superseded } from '../causality/key-object.ts';
+import { withoutMarks } from '../causality/marks.ts';
 import { clockHash, decodeObject, encodeObject, encodeSibling, HASH_BYTES } from '../causality/object-codec.ts';
 import { onePerWrite } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
@@ -20,7 +21,7 @@ import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { DiskReserve } from './disk-reserve.ts';
 import { decodeStored, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
-import { originOf } from '../write-id.ts';
+import { originOf, type WriteOrigin } from '../write-id.ts';
 
 export interface Change {
   readonly object: KeyObject;
@@ -440,8 +441,8 @@ export class Replica {
     this.#kernel.notify(() => {
       const visible = visibleSiblings(this.#team, ref, after);
       const [was, is] = [summarize(visibleSiblings(this.#team, ref, before), NO_HASH), summarize(visible, NO_HASH)];
-      const isMergedByItself =
-        is.siblings === 1 && visible.siblings.every(({ writeId }) => originOf(writeId) === 'merged');
+      const isBy = (origin: WriteOrigin): boolean =>
+        is.siblings === 1 && visible.siblings.every(({ writeId }) => originOf(writeId) === origin);
       const { bucket, key } = ref;
       const kind = is.siblings > 1 ? 'conflict' : was.siblings > 1 ? 'resolved' : is.live === 0 ? 'delete' : 'put';
       return {
@@ -451,7 +452,8 @@ export class Replica {
         context: () => tokenOf(this.#team, ref, after),
         by: is.writtenBy,
         writtenAt: is.writtenAt,
-        ...(isMergedByItself && { isMergedByItself }),
+        ...(isBy('merged') && { isMergedByItself: true }),
+        ...(isBy('moved') && { isMove: true }),
       };
     });
   }
@@ -465,7 +467,9 @@ function joined(before: KeyObject, incoming: KeyObject): Pick<Change, 'object' |
   const object = merge(before, incoming);
   const hasMissed = ({ upper }: CausalContext): boolean =>
     [...upper].some(([actor, counter]) => !covers(before.context, { actor, counter }));
-  const isAfterMissed = incoming.siblings.some(({ dot, seen }) => !covers(before.context, dot) && hasMissed(seen));
+  const isAfterMissed = incoming.siblings.some(
+    ({ dot, seen }) => !covers(before.context, dot) && hasMissed(withoutMarks(seen)),
+  );
   return { object, late: superseded(incoming, object).filter(({ value }) => value !== undefined), isAfterMissed };
 }
 

@@ -9,9 +9,9 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { toBase64url } from '../bytes/base64url.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
-import { compareRanges, EMPTY_CONTEXT } from '../causality/causal-context.ts';
+import { compareRanges, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
 import type { Seal } from '../causality/context-token.ts';
-import { readToken } from '../causality/context-token.ts';
+import { contextToken, readToken } from '../causality/context-token.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import type { ActorId, Dot, KeyRef } from '../types.ts';
@@ -47,6 +47,21 @@ export function parseContext(reader: Reader, ref: KeyRef, token: string | undefi
   const reading = sealedOrNot(reader, ref, token);
   if ('kind' in reading) return reading;
   return reading.isSealed ? reading : refused('the context was not given out by a member of this team');
+}
+
+/** A token that also covers `past`. An invalid token is returned unchanged, for `parseContext` to refuse. */
+export function extendToken(
+  reader: Reader,
+  ref: KeyRef,
+  token: string | undefined,
+  past: CausalContext,
+): string | undefined {
+  const parsed = parseContext(reader, ref, token);
+  if (isRefused(parsed)) return token;
+  return contextToken(ref, union(parsed.seen, past), reader.seal, {
+    stamp: parsed.seenStamp,
+    writes: parsed.seenWrites,
+  });
 }
 
 /** Like `parseContext`, for a token from a backup file. */

@@ -30,6 +30,8 @@ export default {
     INVITE_INVALID: 'Diese Einladung ist ungültig. Prüfen Sie, ob sie vollständig und nicht abgelaufen ist.',
     INVITE_REFUSED: 'Die Einladung wurde abgelehnt.',
     HAS_SIBLINGS: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
+    KEY_EXISTS: 'Dieser Titel ist schon vergeben.',
+    CHANGED_MEANWHILE: 'Es wurde inzwischen geändert oder verschoben.',
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk sein.',

@@ -27,6 +27,8 @@ export const t = translator('client', {
   INVITE_INVALID: 'This invitation is not valid. Check that it is complete and has not expired.',
   INVITE_REFUSED: 'The invitation was refused.',
   HAS_SIBLINGS: 'This record has several versions. Merge them first.',
+  KEY_EXISTS: 'This title is already taken.',
+  CHANGED_MEANWHILE: 'It has been changed or moved since.',
   INVITE_USED: 'This invitation was used already. Ask for a new one.',
   INVITER_UNREACHABLE: 'The inviting device is not reachable. It has to be on, and in the same network.',
   MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',

@@ -52,6 +52,22 @@ export function planRelink(index: Graph, moves: readonly Move[]): readonly Relin
   });
 }
 
+/** Like `planRelink`, for an index in which the keys have already moved. */
+export function planRelinkAfter(index: Graph, moves: readonly Move[]): readonly RelinkSource[] {
+  const targets = moves.map(({ to }) => to);
+  const arrived = new Set(targets.map(idOf));
+  const without: Graph = {
+    ...changedCatalogue(index, targets, []),
+    entryOf: (name) => (arrived.has(idOf(name)) ? undefined : index.entryOf(name)),
+    mentioning: (bucket, title) => index.mentioning(bucket, title).filter((name) => !arrived.has(idOf(name))),
+  };
+  const sources = moves.flatMap(({ from, to }) => {
+    const entry = index.entryOf(to);
+    return entry === undefined ? [] : [{ ...entry, ...from }];
+  });
+  return planRelink(withKnown(without, sources), moves);
+}
+
 function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Change): readonly Rewrite[] {
   const { before, after, nameAfter } = change;
   const note = nameAfter(source);

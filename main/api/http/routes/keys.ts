@@ -7,7 +7,7 @@ import { toIso } from '../../../engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../engine/away.ts';
 import { versionHeaders } from '../content.ts';
-import type { ReadResult, WriteResult, FieldPatch } from '../../../contract/index.ts';
+import type { ApiErrorBody, ReadResult, WriteResult, FieldPatch } from '../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
 import { FileTransfers } from '../file-transfers.ts';
@@ -33,8 +33,8 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         const { version, ...options } = pick(exchange.query, { ...READ_QUERY, version: 'text' });
         const read = await dispatch.read({ ...args, ...options });
         if (typeof version === 'string')
-          await transfers.sendVersion(exchange, { name: args, result: read.result(), dot: version });
-        else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, read.result(), transfers);
+          await transfers.sendVersion(exchange, { name: args, result: await read.result(), dot: version });
+        else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, await read.result(), transfers);
       },
     },
     {
@@ -168,7 +168,7 @@ function sendPlain(
 function notFound(
   response: ServerResponse,
   { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>,
-  facts: { readonly context?: string } = {},
+  facts: Pick<ApiErrorBody, 'context' | 'movedTo'> = {},
 ): ApiError {
   if (maybeStale === true) markStale(response, { away });
   const message =
@@ -181,7 +181,8 @@ async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileT
   if (result.context !== '') response.setHeader('X-Causal-Context', result.context);
   const [first, ...others] = result.siblings;
   if (first === undefined || result.siblings.every(({ deleted }) => deleted)) {
-    throw notFound(response, result, first === undefined ? {} : { context: result.context });
+    const { context, movedTo } = result;
+    throw notFound(response, result, first === undefined ? {} : { context, ...(movedTo && { movedTo }) });
   }
   response.setHeader('Vary', 'Accept');
   if (result.maybeStale === true) markStale(response, result);

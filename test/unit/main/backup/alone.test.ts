@@ -8,6 +8,7 @@ import { transferCalls } from '../api/transfer-calls.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { exportTable } from '../../../../main/sheets/index.ts';
 import { DEFAULT_SETTINGS, type BackupSibling, type Command, type Outcome } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 const AWAY = ['ben', 'cleo'];
 const REFUSED: Outcome = { kind: 'unreachable', needed: 2, acks: 1, durable: 0, silent: AWAY };
@@ -60,7 +61,7 @@ class Laptop {
           ? {
               kind: 'read',
               context: 'c',
-              siblings: value === undefined ? [] : [sibling(value)],
+              siblings: value === undefined ? [] : [{ ...sibling(value), past: EMPTY_CONTEXT }],
               base: undefined,
               replies: [],
               needed: 1,

@@ -5,6 +5,7 @@ import type { ImportReport } from '../../../../main/contract/index.ts';
 import { importLines } from '../../../../main/backup/transfer-import.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { Command, ExportOutcome, Outcome } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 type Put = Extract<Command, { readonly kind: 'put' }>;
 
@@ -31,7 +32,8 @@ function holding(
       return {
         kind: 'history',
         context: 'ctx',
-        versions: before.map(copy),
+        siblings: [],
+        versions: before.map(copy).map((version) => ({ ...version, past: EMPTY_CONTEXT })),
         unbroken: before.length,
         replies: [],
         silent: [],

@@ -5,6 +5,7 @@ import type { HistoryResult, ReadResult } from '../../../../main/contract/index.
 import type { Dispatch } from '../../../../main/api/dispatch.ts';
 import type { Exchange } from '../../../../main/api/http/exchange.ts';
 import { keyRoutes } from '../../../../main/api/http/routes/keys.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 const KEY = '/v1/buckets/:bucket/keys/:key';
@@ -64,7 +65,8 @@ test('TS-126 a history reports a gap that an offline member may fill', () => {
     const outcome = {
       kind: 'history',
       context: 'c',
-      versions: [version],
+      siblings: [],
+      versions: [{ ...version, writeId: '', past: EMPTY_CONTEXT }],
       unbroken,
       replies: [],
       silent,

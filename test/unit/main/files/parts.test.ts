@@ -11,6 +11,7 @@ import { OpenedParts } from '../../../../main/files/opened-parts.ts';
 import { PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
 import { type PartsEngine, sha256 } from '../../../../main/files/parts.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
 const MANIFEST: Manifest = {
@@ -36,7 +37,9 @@ function filesWith(
     return Promise.resolve({
       kind: 'read',
       context: 'c',
-      siblings: [{ value, contentType: '', dot: 'a:1', writtenBy: 'm1', writtenAt: 0 }],
+      siblings: [
+        { value, contentType: '', dot: 'a:1', writtenBy: 'm1', writtenAt: 0, writeId: '', past: EMPTY_CONTEXT },
+      ],
       base: undefined,
       replies: [],
       needed: 1,

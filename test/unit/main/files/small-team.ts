@@ -8,6 +8,7 @@ import {
   type Outcome,
   type ReadSibling,
 } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 type Row = ReadSibling & { readonly at: number };
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
@@ -127,6 +128,8 @@ export class SmallTeam {
       dot: `a:${this.#writes}`,
       writtenBy: 'a',
       writtenAt: this.wallMs,
+      writeId: '',
+      past: EMPTY_CONTEXT,
       at: this.#writes,
     };
     for (const { rows } of this.#alive) rows.set(`${bucket}\0${key}`, [...(rows.get(`${bucket}\0${key}`) ?? []), row]);
@@ -195,6 +198,7 @@ export class SmallTeam {
     return {
       kind: 'history',
       context: 'c',
+      siblings: this.#versions(bucket, key).slice(-1),
       versions: this.#versions(bucket, key).slice(0, -1).toReversed(),
       unbroken: 0,
       replies: [],

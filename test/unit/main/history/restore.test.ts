@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { restoreBucket, restorePart, undoRestore } from '../../../../main/history/restore.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 /**
  * Versions of a key as `[timestamp, text]`, oldest first. `null` is a deletion, and the last entry is the current
@@ -40,6 +41,8 @@ function engineWith(
       dot: `a:${at + 1}`,
       writtenBy: 'ada',
       writtenAt,
+      writeId: '',
+      past: EMPTY_CONTEXT,
       ...(at === 0 && { isFirst: true }),
     }));
   const historyOf = (key: string): readonly EarlierVersion[] =>
@@ -88,6 +91,7 @@ function engineWith(
         return {
           kind: 'history',
           context: 'now',
+          siblings: siblingsOf(command.key).slice(-1),
           versions: historyOf(command.key),
           unbroken: unbroken ?? historyOf(command.key).length,
           replies: [],

@@ -5,6 +5,7 @@ import { AutoMerge } from '../../../../main/records/auto-merge.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import { movePortsOf } from '../../../../main/moves/reads.ts';
 
 const MEMBERS = ['ada', 'ben', 'cleo'] as const;
 const NAME = { bucket: 'b', key: 'k' };
@@ -56,9 +57,10 @@ test('LV-21 members that merge at once make one value', async () => {
       (self) =>
         new AutoMerge({
           self,
+          moves: movePortsOf({ execute: (command) => ask(self, command), bucketSettings: () => SETTINGS }),
           engine: {
             execute: (command) => ask(self, command),
-            onNotice: () => () => undefined,
+            onConflict: () => () => undefined,
             bucketSettings: () => SETTINGS,
             ownersOf: () => MEMBERS,
           },

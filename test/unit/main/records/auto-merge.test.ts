@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { AutoMerge } from '../../../../main/records/auto-merge.ts';
-import type { Command, Notice, Outcome, ReadSibling } from '../../../../p2p/index.ts';
+import type { Command, Outcome, ReadSibling } from '../../../../p2p/index.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
+import { movePortsOf } from '../../../../main/moves/reads.ts';
+import type { KeyName } from '../../../../main/contract/index.ts';
 
 type Put = Extract<Command, { kind: 'put' }>;
 
@@ -14,6 +17,8 @@ const version = (dot: string, text: string, origin?: 'apart'): ReadSibling => ({
   dot,
   writtenBy: 'ada',
   writtenAt: 0,
+  writeId: '',
+  past: EMPTY_CONTEXT,
   ...(origin && { origin }),
 });
 const BASE = version('ada:1', 'a\n\nb\n\nc\n');
@@ -24,10 +29,10 @@ class Key {
   siblings: readonly ReadSibling[] = EDITS;
   readonly puts: Put[] = [];
   merging: 'auto' | 'people' = 'auto';
-  #tell: (notice: Notice) => void = () => undefined;
+  #tell: (name: KeyName) => void = () => undefined;
 
   readonly engine = {
-    onNotice: (handler: (notice: Notice) => void) => {
+    onConflict: (handler: (name: KeyName) => void) => {
       this.#tell = handler;
       return () => undefined;
     },
@@ -37,7 +42,7 @@ class Key {
   };
 
   conflict(): void {
-    this.#tell({ kind: 'conflict', ...NAME, context: () => '', by: 'ada', writtenAt: 0 });
+    this.#tell(NAME);
   }
 
   #answer(command: Command): Outcome {
@@ -67,6 +72,7 @@ function start(
   const key = new Key();
   const merging = new AutoMerge({
     engine: key.engine,
+    moves: movePortsOf(key.engine),
     self,
     log: (_level, message, facts) => assert.fail(`${message} ${JSON.stringify(facts)}`),
   });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MergeScheduler } from '../../../../main/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome, type ReadSibling } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 /** The test controls every answer and the clock. */
 class Held {
@@ -59,6 +60,8 @@ test('LV-24 an outdated base is not used for merging', () => {
     dot,
     writtenBy: 'ada',
     writtenAt: 0,
+    writeId: '',
+    past: EMPTY_CONTEXT,
   });
   const siblings = [version('A one\nb\nc', 'a:2'), version('a\nb\nC two', 'b:2')];
   const read = {

@@ -8,6 +8,7 @@ import {
   type Outcome,
   type ReadOutcome,
 } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 type Sibling = ReadOutcome['siblings'][number];
 
@@ -66,6 +67,7 @@ export class OneBucket {
         return {
           kind: 'history',
           context: 'seen',
+          siblings: [],
           versions: this.#earlier.get(command.key) ?? [],
           unbroken: 0,
           replies: [],
@@ -94,7 +96,15 @@ export class OneBucket {
 }
 
 export function siblingOf(value: Uint8Array | undefined, writtenAt: number): Sibling {
-  return { value, contentType: 'application/json', dot: `a:${writtenAt + 1}`, writtenBy: 'ada', writtenAt };
+  return {
+    value,
+    contentType: 'application/json',
+    dot: `a:${writtenAt + 1}`,
+    writtenBy: 'ada',
+    writtenAt,
+    writeId: '',
+    past: EMPTY_CONTEXT,
+  };
 }
 
 export function entryOf(key: string): IndexEntry {

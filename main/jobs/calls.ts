@@ -1,0 +1,108 @@
+/** Calls that move, duplicate and delete keys and folders. */
+import * as v from 'valibot';
+import { ApiError } from '../contract/api-error.ts';
+import type { KeyName } from '../contract/index.ts';
+import { defineCalls } from '../engine/call.ts';
+import { toKey } from '../formats/names.ts';
+import { bucket, flag, hexId, keyName, list, noParams, prefix } from '../formats/schemas.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { keepTitle } from '../moves/trail.ts';
+import { isLive } from '../moves/writes.ts';
+import { t } from '../shared/messages/errors.ts';
+import type { Jobs } from './jobs.ts';
+
+export interface JobsHost {
+  readonly session: { readonly jobs: Jobs; readonly moves: MovePorts };
+}
+
+const ITEMS_MAX = 100_000;
+const COPIES_MAX = 1_000;
+const EMPTY_KEY = 'a key is empty only with "folder"';
+
+const place = v.strictObject({ bucket, key: prefix });
+const moveItem = v.pipe(
+  v.strictObject({ from: place, to: place, folder: flag }),
+  v.check(({ from, to, folder }) => folder === true || (from.key !== '' && to.key !== ''), EMPTY_KEY),
+);
+const deletionItem = v.pipe(
+  v.strictObject({ ...place.entries, folder: flag }),
+  v.check(({ key, folder }) => folder === true || key !== '', EMPTY_KEY),
+);
+const job = v.strictObject({ id: hexId(16) });
+
+export const JOB_CALLS = defineCalls<JobsHost>()({
+  move: {
+    params: moveItem,
+    http: { method: 'POST', path: '/v1/move' },
+    async handle({ session: { jobs } }, item) {
+      const started = await jobs.startMove([item]);
+      const { id, done, relinked, linksIncomplete, failures } = await jobs.resultOf(started.id);
+      return {
+        moved: done,
+        relinked,
+        ...(linksIncomplete && { linksIncomplete }),
+        failures: failures.map(({ phrase: _, ...failure }) => failure),
+        job: id,
+      };
+    },
+  },
+  startMove: {
+    params: v.strictObject({ items: list(moveItem, ITEMS_MAX) }),
+    http: { method: 'POST', path: '/v1/moves' },
+    handle: (host, { items }) => host.session.jobs.startMove(items),
+  },
+  startDeletion: {
+    params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
+    http: { method: 'POST', path: '/v1/deletions' },
+    handle: (host, { items }) => host.session.jobs.startDeletion(items),
+  },
+  jobs: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/jobs' },
+    handle: (host) => ({ jobs: host.session.jobs.all() }),
+  },
+  awaitJob: {
+    params: job,
+    http: { method: 'GET', path: '/v1/jobs/:id/result' },
+    handle: (host, { id }) => host.session.jobs.ended(id),
+  },
+  stopJob: {
+    params: job,
+    http: { method: 'POST', path: '/v1/jobs/:id/stop', query: {} },
+    handle: (host, { id }) => host.session.jobs.stop(id),
+  },
+  undoJob: {
+    params: job,
+    http: { method: 'POST', path: '/v1/jobs/:id/undo', query: {} },
+    handle: (host, { id }) => host.session.jobs.undo(id),
+  },
+  duplicate: {
+    params: v.strictObject(keyName),
+    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/duplicate', query: {} },
+    handle: (host, name) => duplicate(host.session.moves, name),
+  },
+  keepTitle: {
+    params: v.strictObject(keyName),
+    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/keep-title', query: {} },
+    async handle(host, name) {
+      await keepTitle(host.session.moves, name);
+      return {};
+    },
+  },
+});
+
+/** Takes a name that was never used, so that the copy does not continue the history of a deleted note. */
+async function duplicate({ keys }: MovePorts, name: KeyName): Promise<KeyName> {
+  const [original, ...others] = (await keys.read(name)).siblings.filter(isLive);
+  if (original === undefined) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeBeforeDuplicate'));
+  const extension = /(?<=[^/])\.[a-z]\w{0,7}$/i.exec(name.key)?.[0] ?? '';
+  const stem = name.key.slice(0, name.key.length - extension.length);
+  for (let number = 2; number <= COPIES_MAX; number += 1) {
+    const copy = { bucket: name.bucket, key: toKey(`${stem} ${number}${extension}`) };
+    if ((await keys.read(copy)).siblings.length > 0) continue;
+    await keys.write({ ...copy, value: original.value, contentType: original.contentType });
+    return copy;
+  }
+  throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+}

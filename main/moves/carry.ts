@@ -1,0 +1,113 @@
+/** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
+import { covers, difference, union, unionOf, withoutMarks, withWrite } from '../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../p2p/index.ts';
+import { autoMerge } from '../shared/merge/auto-merge.ts';
+import { mergeVersionOf } from '../formats/values.ts';
+import { isSameKey } from '../shared/same-key.ts';
+import { homeAfter, intersection, type Home } from './lineage.ts';
+import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
+import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { isLive, writeStep, type Content } from './writes.ts';
+
+/**
+ * @param earlier The history of the old key, newest first.
+ * @returns `there` if the edit had been carried before. `waiting` if it cannot be carried yet.
+ */
+export async function carry(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  earlier: readonly ReadSibling[],
+): Promise<'there' | 'written' | 'waiting'> {
+  const home = await homeAfter(ports, move);
+  if (home === undefined) return 'waiting';
+  const carried = carriedMark(move.from, edit);
+  if (hasMark(home.passed, carried)) return 'there';
+  const base = await baseOf(ports, move, edit, { earlier, home });
+  const holders = holdersOf(home, move, edit, base);
+  const isDisputed = move.fork !== undefined && !isSameKey(move.from, home.name);
+  const marks = unionOf([
+    arrivalMark(home.arrival),
+    carried,
+    ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
+  ]);
+  const id = [...carried.upper.keys()];
+  const mayMerge = isFollowedIn(ports, home.name.bucket);
+  for (const holder of holders) {
+    const merged = mergedOf(holder, edit, base, mayMerge);
+    if (merged === undefined) continue;
+    await writeStep(ports, home.name, merged, { id: [...id, holder.dot], past: union(covering([holder]), marks) });
+    return 'written';
+  }
+  // A sibling would replace the note there, so the conflict stays at the old key.
+  if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
+  const [holder] = holders;
+  const context = base === undefined || holder === undefined ? '' : await graft(ports, home, holder, base, id);
+  await writeStep(ports, home.name, edit, { id, context, past: marks });
+  return 'written';
+}
+
+/** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */
+async function baseOf(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
+): Promise<ReadSibling | undefined> {
+  const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move.from, version)));
+  const shared = intersection(edit.past, union(move.context, covering(carried)));
+  if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
+  return latestIn(move.fork.context, (await ports.keys.history(move.fork.at)).versions);
+}
+
+/** With an older ancestor than the latest, a change that one side reverted would look like no change. */
+function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  const latest = versions.find(({ dot }) => covers(shared, dotOf(dot)));
+  if (latest === undefined) return undefined;
+  const missing = withoutMarks(difference(shared, withWrite(latest.past, dotOf(latest.dot))));
+  return missing.upper.size === 0 ? latest : undefined;
+}
+
+/** The note's siblings at its new key. If only some of them contain the base, the edit continues one of those. */
+function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling | undefined): readonly ReadSibling[] {
+  const all = home.read.siblings.filter(
+    (sibling) => isLive(sibling) && sibling.dot !== edit.dot && home.lineage.hasArrival(sibling.past, home.arrival),
+  );
+  const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move.from, base)));
+  return withBase.length > 0 ? withBase : all;
+}
+
+function mergedOf(
+  holder: ReadSibling,
+  edit: ReadSibling,
+  base: ReadSibling | undefined,
+  mayMerge: boolean,
+): Content | undefined {
+  if (isSame(edit, holder) || isSame(edit, base)) return holder;
+  if (holder.origin === 'apart' || edit.origin === 'apart' || base === undefined) return undefined;
+  if (isSame(holder, base)) return edit;
+  const merged = mayMerge ? autoMerge([holder, edit].map(mergeVersionOf), mergeVersionOf(base)) : undefined;
+  return merged && { value: Buffer.from(merged.value), contentType: merged.contentType };
+}
+
+function isSame(a: Content, b: Content | undefined): boolean {
+  if (a.value === undefined || b?.value === undefined) return false;
+  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
+}
+
+/**
+ * Makes the base an ancestor of the note at its new key, so that the merge view asks only about the parts that clash.
+ * Returns the token of the base.
+ */
+async function graft(
+  ports: MovePorts,
+  { name, arrival }: Home,
+  holder: ReadSibling,
+  { value, contentType }: ReadSibling,
+  id: readonly string[],
+): Promise<string> {
+  const step = { id: [...id, 'base'], past: arrivalMark(arrival) };
+  const context = await writeStep(ports, name, { value, contentType }, step);
+  await writeStep(ports, name, holder, { id: [...id, 'over base', holder.dot], context, past: covering([holder]) });
+  return context;
+}

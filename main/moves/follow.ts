@@ -1,0 +1,85 @@
+/**
+ * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
+ * then removed. A late deletion is dropped: the move wins. A new note at the old key stays.
+ */
+import { unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import type { KeyName } from '../contract/index.ts';
+import { carry } from './carry.ts';
+import { lineageOf, type Lineage } from './lineage.ts';
+import { arrivalsIn, covering, departureMark, departuresIn } from './marks.ts';
+import type { Move, MovePorts } from './move-log.ts';
+import { DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
+
+export interface Followed {
+  /**
+   * `one-note`: the remaining siblings may be merged. `several-notes`: different notes met at this key, and a user has
+   * to decide. `waiting`: some write of a move has not arrived yet.
+   */
+  readonly state: 'one-note' | 'several-notes' | 'waiting';
+  /** The last read of the key. */
+  readonly read: ReadOutcome;
+}
+
+/** Two rounds are enough unless edits keep arriving. */
+const ROUNDS_MAX = 6;
+
+/** Whether a move may have caused the key's conflict. This needs no reads. */
+export function needsFollowing({ siblings }: ReadOutcome): boolean {
+  if (siblings.length < 2 || !siblings.some(isLive)) return false;
+  const moves = ({ past }: ReadSibling): string =>
+    idsOf([...arrivalsIn(past).map(({ id }) => id), ...departuresIn(past)]);
+  return siblings.some(isDeparture) || new Set(siblings.map(moves)).size > 1;
+}
+
+export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  let read = first;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    const state = needsFollowing(read) ? await step(ports, name, read.siblings) : 'one-note';
+    if (state !== 'changed') return { state, read };
+    read = await ports.keys.read(name);
+  }
+  return { state: 'waiting', read };
+}
+
+async function step(
+  ports: MovePorts,
+  name: KeyName,
+  siblings: readonly ReadSibling[],
+): Promise<Followed['state'] | 'changed'> {
+  const { versions } = await ports.keys.history(name);
+  const lineage = await lineageOf(ports, name, siblings, versions);
+  if (!lineage.isComplete) return 'waiting';
+  const late = new Map<ReadSibling, Move>();
+  for (const sibling of siblings) {
+    const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
+    if (move !== undefined) late.set(sibling, move);
+  }
+  const results = new Set<string>();
+  for (const [edit, move] of late) if (isLive(edit)) results.add(await carry(ports, move, edit, versions));
+  if (results.has('waiting')) return 'waiting';
+  // A note that was moved back is carried to this very key, so `siblings` may be out of date.
+  if (results.has('written')) return 'changed';
+  const gone = siblings.filter((sibling) => isDeparture(sibling) || late.has(sibling));
+  const staying = siblings.filter((sibling) => !gone.includes(sibling));
+  if (gone.length === 0) return isOneNote(lineage, staying) ? 'one-note' : 'several-notes';
+  // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
+  const keeper = staying.find(isLive) ?? staying[0];
+  const replaced = keeper === undefined ? gone : [keeper, ...gone];
+  const past = unionOf([
+    covering(replaced),
+    ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
+  ]);
+  await writeStep(ports, name, keeper ?? DEPARTED, { id: replaced.map(({ dot }) => dot), past });
+  return 'changed';
+}
+
+function isOneNote(lineage: Lineage, siblings: readonly ReadSibling[]): boolean {
+  const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));
+  const [first, ...others] = siblings;
+  if (first === undefined || new Set(notes).size > 1) return false;
+  return others.every(({ past }) => lineage.isSameNote(first.past, past));
+}
+
+function idsOf(ids: readonly string[]): string {
+  return ids.toSorted().join();
+}

@@ -1,0 +1,134 @@
+/** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
+import { covers, difference, unionOf, withoutMarks } from '../../p2p/index.ts';
+import type { CausalContext, Dot, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
+import type { KeyName } from '../contract/index.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  byRank,
+  covering,
+  departureMark,
+  departuresIn,
+  dotOf,
+  hasMark,
+  logOf,
+  type Arrival,
+} from './marks.ts';
+import { readMoves, type Move, type MovePorts } from './move-log.ts';
+
+/** The longest chain of moves that is followed. */
+export const HOPS_MAX = 256;
+
+export class Lineage {
+  /** The moves away from the key that have taken effect, highest rank first. */
+  readonly moves: readonly Move[];
+  /** False if the context has a departure whose log entry has not arrived yet. */
+  readonly isComplete: boolean;
+  readonly #values: readonly Dot[];
+
+  /**
+   * @param context Covers the key's siblings.
+   * @param versions The key's known versions. Only `departureOf` and `isSameNote` need them.
+   */
+  constructor(context: CausalContext, log: readonly Move[], versions: readonly ReadSibling[] = []) {
+    this.moves = log
+      .filter((move) => hasMark(context, departureMark(move)))
+      .toSorted((a, b) => byRank(a.arrival, b.arrival));
+    // The log drops its oldest entries, but later entries cover them.
+    const known = new Set(this.moves.flatMap((move) => [move.id, ...departuresIn(move.context)]));
+    this.isComplete = departuresIn(context).every((id) => known.has(id));
+    this.#values = [
+      ...versions.filter(({ value }) => value !== undefined).map(({ dot }) => dot),
+      ...this.moves.flatMap((move) => move.versions),
+    ].map(dotOf);
+  }
+
+  /** The moves that a writer with this context had seen. */
+  seenBy(context: CausalContext): readonly Move[] {
+    return this.moves.filter((move) => hasMark(context, departureMark(move)));
+  }
+
+  /** The arrivals of the note that has this context, highest rank first. Empty if it was created at this key. */
+  arrivalsOf(context: CausalContext): readonly Arrival[] {
+    const gone = this.seenBy(context);
+    return arrivalsIn(context)
+      .filter((arrival) => !gone.some((move) => hasMark(move.context, arrivalMark(arrival))))
+      .toSorted(byRank);
+  }
+
+  hasArrival(context: CausalContext, { id }: Arrival): boolean {
+    return this.arrivalsOf(context).some((arrival) => arrival.id === id);
+  }
+
+  /** The move that took the version's note away, if the version's writer had not seen that move. */
+  departureOf(version: ReadSibling): Move | undefined {
+    return this.moves.find((move) => this.isSameNote(version.past, move.context));
+  }
+
+  isSameNote(a: CausalContext, b: CausalContext): boolean {
+    const arrivals = this.arrivalsOf(a);
+    if (arrivals.length + this.arrivalsOf(b).length > 0) return arrivals.some((one) => this.hasArrival(b, one));
+    return this.#shareVersion(a, b) && !this.#hasSeenLeave(a, b) && !this.#hasSeenLeave(b, a);
+  }
+
+  #shareVersion(a: CausalContext, b: CausalContext): boolean {
+    const gone = this.seenBy(unionOf([a, b]));
+    const shared = withoutMarks(intersection(a, b));
+    if (gone.length === 0) return shared.upper.size > 0;
+    // Two new notes at a vacated key share the earlier note and its deletion. Only a later value makes them one note.
+    const own = difference(shared, unionOf(this.seenBy(intersection(a, b)).map((move) => move.context)));
+    return this.#values.some((dot) => covers(own, dot));
+  }
+
+  /** Whether `later` has seen a move that took away the note of `earlier`. */
+  #hasSeenLeave(later: CausalContext, earlier: CausalContext): boolean {
+    return this.seenBy(later)
+      .filter((move) => !hasMark(earlier, departureMark(move)))
+      .toSorted((a, b) => a.context.upper.size - b.context.upper.size)
+      .some((move) => move.context === earlier || this.isSameNote(earlier, move.context));
+  }
+}
+
+export function intersection(a: CausalContext, b: CausalContext): CausalContext {
+  return difference(a, difference(a, b));
+}
+
+/** Reads the log only if a note has left the key. */
+export async function lineageOf(
+  ports: MovePorts,
+  name: KeyName,
+  siblings: readonly ReadSibling[],
+  earlier: readonly ReadSibling[] = [],
+): Promise<Lineage> {
+  const context = covering(siblings);
+  const log = departuresIn(context).length === 0 ? [] : await readMoves(ports, logOf(name));
+  return new Lineage(context, log, [...siblings, ...earlier]);
+}
+
+/** The key that holds a moved note now. */
+export interface Home {
+  readonly name: KeyName;
+  readonly arrival: Arrival;
+  readonly read: ReadOutcome;
+  readonly lineage: Lineage;
+  /** Has the marks of every key on the way. */
+  readonly passed: CausalContext;
+}
+
+/** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
+export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
+  const contexts: CausalContext[] = [];
+  let move = first;
+  for (let hop = 0; hop < HOPS_MAX; hop += 1) {
+    const { to: name, arrival } = move;
+    const read = await ports.keys.read(name);
+    const context = covering(read.siblings);
+    const lineage = await lineageOf(ports, name, read.siblings);
+    if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
+    contexts.push(context);
+    const next = lineage.moves.find((later) => lineage.hasArrival(later.context, arrival));
+    if (next === undefined) return { name, arrival, read, lineage, passed: unionOf(contexts) };
+    move = next;
+  }
+  return undefined;
+}

@@ -1,0 +1,118 @@
+/**
+ * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
+ * repeated. A move that was interrupted is recognized by its arrival mark and finished.
+ */
+import { covers, union, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { KeyName } from '../contract/index.ts';
+import { t } from '../shared/messages/errors.ts';
+import { followMoves, needsFollowing } from './follow.ts';
+import { lineageOf } from './lineage.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  carriedMark,
+  covering,
+  departureMark,
+  dotOf,
+  hashOf,
+  hasMark,
+  logOf,
+} from './marks.ts';
+import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { DEPARTED, isLive, writeStep } from './writes.ts';
+
+/** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
+export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Promise<void> {
+  const [source, target] = await Promise.all([readSource(ports, from), ports.keys.read(to)]);
+  const begun = await unfinished(ports, from, source, target);
+  if (begun !== undefined) return finish(ports, begun, source, target);
+  const live = source.siblings.filter(isLive);
+  if (source.context === '' && source.away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
+  if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+  if (live.length > 1 && ports.settingsOf(to.bucket).resolution === 'lww')
+    throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  const context = covering(source.siblings);
+  const log = logOf(from);
+  const id = hashOf(log, logOf(to), ...source.siblings.map(({ dot }) => dot));
+  const depth = 1 + Math.max(0, ...arrivalsIn(context).map((arrival) => arrival.depth));
+  const versions = live.map(({ dot }) => dot);
+  const move = { id, from, to, arrival: { log, id, depth }, context, versions, at: ports.wallMs() };
+  await addMove(ports, move);
+  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
+  await depart(ports, move, source.context);
+}
+
+/** Whether the note at `to` came from `from`. A job asks this when it is resumed or undone. */
+export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
+  const { siblings } = await ports.keys.read(to);
+  const lineage = await lineageOf(ports, to, siblings);
+  return lineage.arrivalsOf(covering(siblings.filter(isLive))).some(({ log }) => log === logOf(from));
+}
+
+/** Late edits of a note that left this key earlier must follow that note, not this move. */
+async function readSource(ports: MovePorts, from: KeyName): Promise<ReadOutcome> {
+  const read = await ports.keys.read(from);
+  if (!isFollowedIn(ports, from.bucket) || !needsFollowing(read)) return read;
+  const followed = await followMoves(ports, from, read);
+  if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return followed.read;
+}
+
+/** The move that has reached the new key but has not left the old one. */
+async function unfinished(
+  ports: MovePorts,
+  from: KeyName,
+  source: ReadOutcome,
+  target: ReadOutcome,
+): Promise<Move | undefined> {
+  const here = covering(source.siblings);
+  const open = arrivalsIn(covering(target.siblings)).filter(
+    (arrival) => arrival.log === logOf(from) && !hasMark(here, departureMark(arrival)),
+  );
+  if (open.length === 0) return undefined;
+  // The old key must still descend from what moved. Its context starts again when its deletion has been collected.
+  return (await readMoves(ports, logOf(from))).find(
+    (move) => open.some(({ id }) => id === move.id) && move.versions.some((dot) => covers(here, dotOf(dot))),
+  );
+}
+
+async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target: ReadOutcome): Promise<void> {
+  if (move.versions.length > 1) {
+    const { versions } = await ports.keys.history(move.from);
+    const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
+    if (moved.length < move.versions.length) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+    const there = covering(target.siblings);
+    for (const version of moved.filter((one) => !hasMark(there, carriedMark(move.from, one))))
+      await copy(ports, move, version, '');
+  }
+  await depart(ports, move, '');
+}
+
+/** Siblings are written over a copy of their common ancestor, so that they merge at the new key as at the old one. */
+async function arrive(
+  ports: MovePorts,
+  move: Move,
+  versions: readonly ReadSibling[],
+  { base, target }: { readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
+): Promise<void> {
+  const hasBase = versions.length > 1 && base?.value !== undefined;
+  const parent = hasBase ? await copy(ports, move, base, target.context) : target.context;
+  for (const version of versions) await copy(ports, move, version, parent);
+}
+
+function copy(ports: MovePorts, move: Move, version: ReadSibling, context: string): Promise<string> {
+  const arrival = arrivalMark(move.arrival);
+  const past = move.versions.length > 1 ? union(arrival, carriedMark(move.from, version)) : arrival;
+  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, isArrival: true });
+}
+
+async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {
+  await writeStep(ports, move.from, DEPARTED, {
+    id: [move.id],
+    context,
+    past: union(move.context, departureMark(move)),
+  });
+}

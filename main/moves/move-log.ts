@@ -1,0 +1,123 @@
+/**
+ * The move log: one replicated record for each key that notes were moved away from. A move adds its entry as a sibling,
+ * without reading. Two moves from one key therefore cause a conflict, which makes a member compare them (`rivals.ts`).
+ * An entry has no effect until the old key's context carries its departure mark.
+ */
+import * as v from 'valibot';
+import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../p2p/index.ts';
+import type { BucketSettings, CausalContext, ReadOutcome } from '../../p2p/index.ts';
+import type { KeyName } from '../contract/index.ts';
+import type { BulkAccess } from '../engine/offline-fallback.ts';
+import { hashOf, logOf, type Arrival } from './marks.ts';
+
+/** Everything that moves need from the member. The simulator provides it on virtual time. */
+export interface MovePorts {
+  readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
+  readonly settingsOf: (bucket: string) => BucketSettings;
+  readonly wallMs: () => number;
+}
+
+export interface Move {
+  readonly id: string;
+  readonly from: KeyName;
+  readonly to: KeyName;
+  /** The note's stay at `to`. */
+  readonly arrival: Arrival;
+  /** Covers the versions that moved and their ancestors. */
+  readonly context: CausalContext;
+  /** The dots of the versions that moved. */
+  readonly versions: readonly string[];
+  /** The mover's wall time in ms. */
+  readonly at: number;
+  /**
+   * Present if this move joins two copies of a note that was moved twice. It copies nothing itself: the versions at
+   * `from` follow like late edits. The field names the old key and the history that both copies share.
+   */
+  readonly fork?: { readonly at: KeyName; readonly context: CausalContext };
+}
+
+/** Every device has the log, so that it can follow moves offline. */
+export const LOG_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  historyVersions: 0,
+  merging: 'auto',
+};
+
+const FORMAT = 1;
+/** Entries kept for one key. Each contains a context that grows with every move. */
+const MOVES_MAX = 32;
+
+const name = v.object({ bucket: v.string(), key: v.string() });
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const context = v.pipe(
+  v.object({
+    upper: v.array(v.tuple([v.string(), count])),
+    except: v.array(v.object({ actor: v.string(), from: count, to: count })),
+  }),
+  v.transform(({ upper, except }): CausalContext => ({ upper: new Map(upper), except })),
+);
+const dot = v.pipe(
+  v.string(),
+  v.check((text) => parseDot(text) !== undefined),
+);
+const stored = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    version: v.literal(FORMAT),
+    moves: v.array(
+      v.object({
+        id: v.string(),
+        from: name,
+        to: name,
+        arrival: v.object({ log: v.string(), id: v.string(), depth: count }),
+        context,
+        versions: v.array(dot),
+        at: v.number(),
+        fork: v.exactOptional(v.object({ at: name, context })),
+      }),
+    ),
+  }),
+);
+
+export async function readMoves({ keys }: MovePorts, log: string): Promise<readonly Move[]> {
+  return movesIn(await keys.read({ bucket: MOVES_BUCKET, key: log })).moves;
+}
+
+/** The entries of a log, oldest first. `isWhole` is false if a sibling is damaged or has a later format. */
+export function movesIn({ siblings }: ReadOutcome): { readonly moves: readonly Move[]; readonly isWhole: boolean } {
+  const parsed = siblings.flatMap(({ value }) => (value ? [v.safeParse(stored, Buffer.from(value).toString())] : []));
+  const all = parsed.flatMap((result) => (result.success ? result.output.moves : []));
+  return {
+    moves: [...new Map(all.map((move) => [move.id, move])).values()].sort((a, b) => a.at - b.at),
+    isWhole: parsed.every(({ success }) => success),
+  };
+}
+
+export function addMove(ports: MovePorts, move: Move): Promise<void> {
+  return writeLog(ports, logOf(move.from), [move], '');
+}
+
+/** Replaces the siblings that `token` covers by one record. */
+export async function writeLog({ keys }: MovePorts, log: string, moves: readonly Move[], token: string): Promise<void> {
+  const text = JSON.stringify({ version: FORMAT, moves: moves.slice(-MOVES_MAX) }, (_, value: unknown) =>
+    value instanceof Map ? [...value] : value,
+  );
+  await keys.write({
+    bucket: MOVES_BUCKET,
+    key: log,
+    value: Buffer.from(text),
+    contentType: 'application/json',
+    context: token,
+    writeId: `log-${hashOf(text, token)}`,
+  });
+}
+
+/** Edits follow a move only where members may merge by themselves. */
+export function isFollowedIn({ settingsOf }: MovePorts, bucket: string): boolean {
+  const { merging, resolution } = settingsOf(bucket);
+  return merging === 'auto' && resolution === 'siblings';
+}

@@ -1,0 +1,52 @@
+/**
+ * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
+ * is moved into the other, and the note then asks which title it should keep.
+ */
+import { union, type ReadOutcome } from '../../p2p/index.ts';
+import { homeAfter, intersection, Lineage } from './lineage.ts';
+import { arrivalMark, byRank, covering, departureMark, hashOf } from './marks.ts';
+import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { DEPARTED, writeStep } from './writes.ts';
+
+/** An entry whose departure is still missing after this long was abandoned, or its deletion has been collected. */
+const ABANDONED_MS = 30 * 24 * 3_600_000;
+
+/** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
+export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
+  const { moves, isWhole } = movesIn(read);
+  const from = moves[0]?.from;
+  if (from === undefined) return false;
+  const { siblings, versions } = await ports.keys.history(from);
+  const lineage = new Lineage(covering(siblings), moves, [...siblings, ...versions]);
+  if (!lineage.isComplete) return false;
+  let isDone = moves.every((move) => lineage.moves.includes(move) || ports.wallMs() - move.at > ABANDONED_MS);
+  for (const [index, a] of lineage.moves.entries())
+    for (const b of lineage.moves.slice(index + 1))
+      if (lineage.isSameNote(a.context, b.context) && !(await join(ports, a, b))) isDone = false;
+  if (!isDone || !isWhole) return false;
+  await writeLog(ports, log, moves, read.context);
+  return true;
+}
+
+/** Returns false if one of the copies cannot be found yet. */
+async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
+  const [one, other] = [await homeAfter(ports, a), await homeAfter(ports, b)];
+  if (one === undefined || other === undefined) return false;
+  if (one.arrival.id === other.arrival.id) return true;
+  if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
+  const [winner, loser] = byRank(one.arrival, other.arrival) < 0 ? [one, other] : [other, one];
+  const move: Move = {
+    id: hashOf(loser.arrival.id, winner.arrival.id),
+    from: loser.name,
+    to: winner.name,
+    arrival: winner.arrival,
+    context: arrivalMark(loser.arrival),
+    versions: [],
+    at: ports.wallMs(),
+    fork: a.fork ?? b.fork ?? { at: a.from, context: intersection(a.context, b.context) },
+  };
+  await addMove(ports, move);
+  // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.
+  await writeStep(ports, move.from, DEPARTED, { id: [move.id], past: union(move.context, departureMark(move)) });
+  return true;
+}
