@@ -44,6 +44,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
         TARGETS_MAX,
       ),
     }),
+    phone: true,
     handle: (host, params) => host.session.links.resolve(params),
   },
   tags: {

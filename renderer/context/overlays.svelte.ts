@@ -42,6 +42,8 @@ export class Overlays {
   sheet = $state.raw<{ readonly folder: string; readonly file: File | null } | null>(null);
   /** The search query that led to a note. The editor scrolls to its first match. */
   searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
+  /** The heading or block that a link led to. The editor scrolls to it. */
+  linkTarget = $state.raw<(KeyName & { readonly fragment: string }) | null>(null);
   /**
    * The state of the restore dialog. `keys` is `null` for the whole folder. `gone` is a finished restore that can be
    * undone.

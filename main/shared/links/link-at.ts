@@ -26,7 +26,7 @@ export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
     if (target === null) return null;
     const words = node.getChild('NoteLinkWords');
     // Without a label, only the last path segment is shown.
-    const textFrom = words?.from ?? target.from + text(target).lastIndexOf('/') + 1;
+    const textFrom = words?.from ?? target.from + text(target).replace(/#.*/, '').lastIndexOf('/') + 1;
     return {
       kind: 'name',
       target: text(target),
@@ -66,7 +66,7 @@ export function addressIn(node: SyntaxNode): SyntaxNode | null {
 export interface FoundPicture extends WrittenTarget {
   readonly from: number;
   readonly to: number;
-  /** The alt text. */
+  /** The alt text, which may end in a size. */
   readonly words: string;
 }
 
@@ -75,9 +75,9 @@ export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | nul
   const { name, from, to } = node;
   if (name === 'NotePicture') {
     const target = node.getChild('NoteLinkTarget');
-    return target === null
-      ? null
-      : { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words: '' };
+    const label = node.getChild('NoteLinkWords');
+    const words = label === null ? '' : doc.sliceString(label.from, label.to);
+    return target && { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words };
   }
   const target = name === 'Image' ? targetOf({ doc }, node) : null;
   const [opening, closing] = node.getChildren('LinkMark');

@@ -16,7 +16,7 @@ export function picturesIn(text: string): readonly WrittenPicture[] {
       fence = fence === undefined ? mark : undefined;
     if (fence !== undefined || !line.includes('![')) continue;
     for (const [, name, bracketed, address] of line.replaceAll(/`[^`]*`/g, '').matchAll(PICTURE)) {
-      if (name !== undefined) found.push({ kind: 'name', target: name });
+      if (name !== undefined) found.push({ kind: 'name', target: name.replace(/\\$/, '') });
       else found.push({ kind: 'address', target: bracketed ?? address ?? '' });
     }
     if (found.length >= PICTURES_MAX) break;

@@ -48,7 +48,7 @@ const SPLITS_MAX = 8;
 export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue): Resolved | undefined {
   for (const attempt of attemptsOf(link, note)) {
     const { step, bucket, path, written } = attempt;
-    const fragment = link.kind === 'address' ? decoded(attempt.fragment) : attempt.fragment.trim();
+    const fragment = fragmentOf(link, attempt);
     if (written === '') return { bucket, key: path, fragment, step, written, isUnique: true };
     const keys = matching(attempt, catalogue);
     const isPath = step === 'exact' || step === 'folder';
@@ -89,12 +89,24 @@ export function splitsOf({ target }: WrittenTarget): readonly Split[] {
 }
 
 /** The keys that a link names by their full path. They can be read without a catalogue. */
-export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly KeyName[] {
-  return attemptsOf(link, note)
+export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly ResolvedLink[] {
+  const names = attemptsOf(link, note)
     .filter(({ step, path }) => (step === 'exact' || step === 'folder') && path !== '')
-    .flatMap(({ bucket, path }) =>
-      (/\.md$/i.test(path) ? [path] : [path, `${path}.md`]).map((key) => ({ bucket, key })),
-    );
+    .flatMap((attempt) => {
+      const { bucket, path } = attempt;
+      const keys = /\.md$/i.test(path) ? [path] : [path, `${path}.md`];
+      return keys.map((key) => ({ bucket, key, fragment: fragmentOf(link, attempt) }));
+    });
+  return [...new Map(names.map((name) => [idOf(name), name])).values()];
+}
+
+/** The key to create for a link that leads nowhere. A `#` before a space is part of the title, as in `C# notes`. */
+export function newNameOf({ kind, target }: WrittenTarget, note: KeyName): KeyName | undefined {
+  const attempts = attemptsOf({ kind, target: target.replace(/#\S.*/s, '') }, note);
+  const first = attempts.find(({ path }) => !/^\.\.?\//.test(path));
+  return first === undefined || first.written === '' || first.path === ''
+    ? undefined
+    : { bucket: first.bucket, key: first.path };
 }
 
 export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: readonly string[] })[]): Catalogue {
@@ -129,6 +141,10 @@ export function folderOf(key: string): string {
 
 export function idOf({ bucket, key }: KeyName): string {
   return `${bucket}\0${key}`;
+}
+
+function fragmentOf({ kind }: WrittenTarget, { fragment }: Split): string {
+  return kind === 'address' ? decoded(fragment) : fragment.trim();
 }
 
 function matching({ step, bucket, path }: Attempt, catalogue: Catalogue): readonly string[] {

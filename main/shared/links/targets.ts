@@ -31,6 +31,12 @@ export function isExternal({ kind, target }: WrittenTarget): boolean {
   return kind === 'address' && /^(?:www\.|[a-z][a-z0-9+.-]*:|\/\/|[\w.+-]+@[\w-]+(?:\.[\w-]+)+$)/i.test(target);
 }
 
+/** Returns `undefined` unless the target is a valid web or mail address. */
+export function webUrlOf(link: WrittenTarget): string | undefined {
+  const destination = destinationOf(link, { bucket: '', key: '' });
+  return destination?.to === 'web' ? destination.url : undefined;
+}
+
 function webOf(text: string): Destination | null {
   if (text.length > URL_CHARS_MAX || !URL.canParse(text)) return null;
   const url = new URL(text);

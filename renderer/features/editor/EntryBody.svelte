@@ -11,8 +11,7 @@
   import { Form } from './form.svelte.ts';
   import { LiveTyping } from './live-typing.svelte.ts';
   import { NoteView } from '../notes/note-view.svelte.ts';
-  import { followLink } from '../notes/links.ts';
-  import { Pictures } from '../files/picture-store.ts';
+  import { followLink, picturesOf } from '../notes/links.ts';
   import WithSidePanel from '../outline/WithSidePanel.svelte';
   import Later from '../../ui/Lazy.svelte';
   import { formArea, noteBar } from './chunks.ts';
@@ -116,7 +115,7 @@
     ]),
   );
 
-  const pictures = untrack(() => new Pictures(app.client, entry, follow));
+  const pictures = untrack(() => picturesOf(app, entry));
   $effect(() => live.update());
 
   let paper: typeof Paper | undefined;

@@ -53,6 +53,17 @@
     void tick().then(() => editor?.reveal(sought.words));
   });
 
+  /** Scrolls to the heading or block when the key was opened from a link. */
+  $effect(() => {
+    const { linkTarget: target } = app.overlays;
+    if (editor === null || target?.bucket !== home.bucket || target.key !== home.key) return;
+    app.overlays.linkTarget = null;
+    void tick().then(() => {
+      if (editor?.revealSection(target.fragment) === false)
+        notify('info', t('sectionMissing', { name: visible(target.fragment) }));
+    });
+  });
+
   /** Ctrl+F searches the open text, wherever the focus is. */
   function onkeydown(event: KeyboardEvent): void {
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;

@@ -30,6 +30,7 @@ import {
   type KeyBinding,
   type ViewUpdate,
 } from '@codemirror/view';
+import { sectionOf } from '../../../main/shared/links/sections.ts';
 import { tags } from '@lezer/highlight';
 import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
@@ -156,6 +157,18 @@ export class TextEditor {
     keepInView(this.#view);
   }
 
+  /** Scrolls to a `heading` or `^block`. @returns false if the note has none of that name. */
+  revealSection(fragment: string): boolean {
+    const place = sectionOf(this.#text(), fragment);
+    if (place === undefined) return false;
+    this.#view.dispatch({
+      selection: { anchor: this.#view.state.doc.lineAt(place.from).to },
+      effects: EditorView.scrollIntoView(place.from, { y: 'start' }),
+    });
+    keepInView(this.#view, 'start');
+    return true;
+  }
+
   /** Opens the find bar with the selected text. */
   find(): void {
     this.#find.open(this.#view);
@@ -246,15 +259,17 @@ export class TextEditor {
   }
 }
 
-/** Keeps the selection centred until the user interacts. Pictures above it load late and would push it out of view. */
-function keepInView(view: EditorView): void {
+/** Keeps the selection in place until the user interacts. Pictures above it load late and would push it out of view. */
+function keepInView(view: EditorView, y: 'center' | 'start' = 'center'): void {
   const end = new AbortController();
   const options = { capture: true, passive: true, signal: end.signal };
+  const placeOf = ({ doc, selection: { main } }: EditorState): number =>
+    y === 'start' ? doc.lineAt(main.from).from : main.from;
   // A picture's height is known only after layout.
   const again = (): void =>
     void requestAnimationFrame(() => {
       if (!end.signal.aborted)
-        view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.from, { y: 'center' }) });
+        view.dispatch({ effects: EditorView.scrollIntoView(placeOf(view.state), { y }) });
     });
   view.dom.addEventListener('load', again, options);
   for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown'])

@@ -29,6 +29,7 @@ export default {
     placeholder: 'Schreiben Sie etwas…',
     undone: 'Rückgängig gemacht',
     redone: 'Wiederholt',
+    sectionMissing: 'Diese Notiz hat keinen Abschnitt „{ $name }“.',
     attachmentNotLinked: 'Was Sie hinzugefügt haben, liegt im Ordner, steht aber nicht in { $key }.',
 
     commandGroup: 'Editor',

@@ -27,6 +27,7 @@ export const t = translator('editor', {
   placeholder: 'Write something…',
   undone: 'Undone',
   redone: 'Done again',
+  sectionMissing: 'This note has no section “{ $name }”.',
   attachmentNotLinked: 'What you added is in the folder, but not in { $key }.',
 
   commandGroup: 'Editor',

@@ -14,7 +14,7 @@
   let { text, record }: Props = $props();
 
   const app = getApp();
-  const pictures = untrack(() => new Pictures(app.client, record, () => undefined));
+  const pictures = untrack(() => new Pictures(app.client, record, { follow: () => undefined }));
   onDestroy(() => pictures.close());
   const found = $derived(linksIn(text).filter(({ isPicture }) => isPicture));
 

@@ -55,6 +55,7 @@ export default {
     loadingNamed: '{ $name } wird geladen…',
     severalPictures: '{ $count } verschiedene Bilder heißen „{ $name }“:',
     pictureMissing: 'Es gibt kein Bild „{ $name }“.',
+    embedMissing: 'Es gibt keine Notiz „{ $name }“.',
     pictureFailed: 'Das Bild „{ $name }“ lässt sich gerade nicht anzeigen. { $reason }',
     pictureTooLarge: 'Es ist zu groß für eine Seite: Öffnen Sie es in seinem Ordner.',
     webPicture: '{ $name } (auf { $host })',

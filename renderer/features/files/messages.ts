@@ -53,6 +53,7 @@ export const t = translator('files', {
   loadingNamed: 'Loading { $name }…',
   severalPictures: '{ $count } different pictures have the name “{ $name }”:',
   pictureMissing: 'There is no picture “{ $name }”.',
+  embedMissing: 'There is no note “{ $name }”.',
   pictureFailed: 'The picture “{ $name }” cannot be shown now. { $reason }',
   pictureTooLarge: 'It is too large for a page: open it in its folder.',
   webPicture: '{ $name } (on { $host })',

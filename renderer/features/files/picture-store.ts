@@ -1,111 +1,118 @@
-/** Loads and caches the pictures of a note. They come only from the team's store, never from another host. */
+/** Loads and caches the pictures and embeds of a note. They come only from the team's store, never from another host. */
 import { previewUrl } from '../../ui/blob-url.ts';
 import { fetchPictures } from './pictures.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import type { KeyName } from '../../../main/contract/index.ts';
-import { destinationOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
+import { isExternal, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { findTarget } from './find-target.ts';
 import { t } from './messages.ts';
+import { sizedWords, type SizedWords } from './picture-size.ts';
 
 /** Printing waits at most this long for pictures. */
 const PRINT_WAIT_MS = 5_000;
 
+/** Loaded content. It is kept until the note closes, so that printing needs no fetch. */
+export interface Embed {
+  draw(look: SizedWords): readonly (HTMLElement | string)[];
+  /** Resolves when the content can be printed. */
+  ready(): Promise<unknown>;
+  close(): void;
+}
+
+export interface PictureParts {
+  readonly follow: (target: WrittenTarget) => void;
+  /** Loads a key that is not a picture. Without it, such a key is reported as a missing picture. */
+  readonly embed?: (found: ResolvedLink) => Promise<Embed>;
+}
+
 interface Loaded {
-  /**
-   * Empty until loaded, then kept so that printing needs no fetch. There are several entries if disconnected devices
-   * used the same name. A string is the error message for a picture that cannot be shown.
-   */
-  pictures: readonly (HTMLImageElement | string)[];
-  /** Resolves to an error message, or to `null` on success. */
-  readonly error: Promise<string | null>;
+  /** `undefined` while loading. */
+  embed?: Embed;
+  /** Resolves to the content or to an error message. */
+  readonly result: Promise<Embed | string>;
 }
 
 export class Pictures {
   readonly #client: Client;
   readonly #note: KeyName;
-  readonly #follow: (target: WrittenTarget) => void;
+  readonly #parts: PictureParts;
   readonly #loaded = new Map<string, Loaded>();
 
-  constructor(client: Client, note: KeyName, follow: (target: WrittenTarget) => void) {
+  constructor(client: Client, note: KeyName, parts: PictureParts) {
     this.#client = client;
     this.#note = note;
-    this.#follow = follow;
+    this.#parts = parts;
   }
 
   /** Returns an element that shows the picture, or a placeholder text while it loads or if it fails. */
-  element(target: WrittenTarget, words: string): HTMLElement {
-    const destination = destinationOf(target, this.#note);
-    if (destination?.to !== 'note') return this.#externalLink(destination?.url, target, words);
-    const loaded = this.#load(target, destination.names);
+  element(target: WrittenTarget, written: string): HTMLElement {
+    const look = sizedWords(target.kind, written);
+    if (isExternal(target)) return this.#externalLink(target, look.words);
+    const { embed, result } = this.#load(target);
     const frame = document.createElement('span');
-    const shown = (): readonly (HTMLImageElement | string)[] => {
-      const pictures = loaded.pictures.map((one) =>
-        typeof one === 'string' ? one : Object.assign(new Image(), { alt: words, src: one.src }),
-      );
-      return pictures.length === 1
-        ? pictures
-        : [t('severalPictures', { count: pictures.length, name: visible(target.target) }), ...pictures];
-    };
     // Show text while loading, because browsers render an image without data as broken.
-    if (loaded.pictures.length > 0) frame.append(...shown());
+    if (embed !== undefined) frame.append(...embed.draw(look));
     else {
-      frame.append(words === '' ? t('loadingPicture') : t('loadingNamed', { name: words }));
-      void loaded.error.then((why) => frame.replaceChildren(...(why === null ? shown() : [why])));
+      frame.append(look.words === '' ? t('loadingPicture') : t('loadingNamed', { name: look.words }));
+      void result.then((one) => {
+        frame.replaceChildren(...(typeof one === 'string' ? [one] : one.draw(look)));
+        // The editor measures its lines again after a `load` event.
+        frame.dispatchEvent(new Event('load'));
+      });
     }
     return frame;
   }
 
   /** Resolves when all pictures are decoded, or after `PRINT_WAIT_MS`. */
   async ready(targets: readonly WrittenTarget[]): Promise<void> {
-    const all = targets.map(async (target) => {
-      const destination = destinationOf(target, this.#note);
-      const loaded = destination?.to === 'note' ? this.#load(target, destination.names) : undefined;
-      if ((await loaded?.error) !== null) return;
-      const images = (loaded?.pictures ?? []).filter((one) => typeof one !== 'string');
-      await Promise.all(images.map((one) => one.decode().catch(() => undefined)));
-    });
+    const all = targets
+      .filter((target) => !isExternal(target))
+      .map((target) => this.#load(target).result.then((one) => typeof one !== 'string' && one.ready()));
     await Promise.race([Promise.all(all), new Promise((resolve) => setTimeout(resolve, PRINT_WAIT_MS))]);
   }
 
   close(): void {
-    for (const { pictures } of this.#loaded.values())
-      for (const one of pictures) if (typeof one !== 'string') URL.revokeObjectURL(one.src);
+    for (const { result } of this.#loaded.values()) void result.then((one) => typeof one !== 'string' && one.close());
     this.#loaded.clear();
   }
 
-  #load({ target }: WrittenTarget, names: readonly KeyName[]): Loaded {
-    const known = this.#loaded.get(target);
+  #load(target: WrittenTarget): Loaded {
+    const id = `${target.kind} ${target.target}`;
+    const known = this.#loaded.get(id);
     if (known !== undefined) return known;
-    const unread = (error: unknown): string => t('pictureFailed', { name: visible(target), reason: messageOf(error) });
-    const trouble = this.#fetch(names).then(async (found) => {
-      if (found.length === 0) return t('pictureMissing', { name: visible(target) });
-      if (found.every((one) => one instanceof Error)) return unread(found[0]);
-      loaded.pictures = await Promise.all(
-        found.map(async (one) =>
-          one instanceof Error
-            ? unread(one)
-            : previewUrl(one).then((src) => Object.assign(new Image(), { src }), unread),
-        ),
-      );
-      return null;
-    }, unread);
-    const loaded: Loaded = { pictures: [], error: trouble };
-    this.#loaded.set(target, loaded);
-    // Failures are not cached, because the picture may arrive later.
-    void trouble.then((why) => why !== null && this.#loaded.delete(target));
+    const loaded: Loaded = { result: this.#fetch(target).catch((error: unknown) => failure(target, error)) };
+    this.#loaded.set(id, loaded);
+    void loaded.result.then((one) => {
+      // Failures are not cached, because the picture may arrive later.
+      if (typeof one === 'string') this.#loaded.delete(id);
+      else loaded.embed = one;
+    });
     return loaded;
   }
 
-  async #fetch(names: readonly KeyName[]): Promise<readonly (Blob | Error)[]> {
-    for (const name of names) {
-      const found = await fetchPictures(this.#client, name);
-      if (found.length > 0) return found;
+  async #fetch(target: WrittenTarget): Promise<Embed | string> {
+    const found = await findTarget(this.#client, target, this.#note);
+    const blobs = found === undefined ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
+    if (blobs.length === 0) {
+      if (found !== undefined && this.#parts.embed !== undefined) return this.#parts.embed(found);
+      const isNote = target.kind === 'name' && !/\.[a-z]{3,4}(?:#|$)/i.test(target.target);
+      return t(isNote ? 'embedMissing' : 'pictureMissing', { name: visible(target.target) });
     }
-    return [];
+    if (blobs.every((one) => one instanceof Error)) return failure(target, blobs[0]);
+    const imageOf = async (one: Blob | Error): Promise<HTMLImageElement | string> =>
+      one instanceof Error
+        ? failure(target, one)
+        : previewUrl(one).then(
+            (src) => Object.assign(new Image(), { src }),
+            (error: unknown) => failure(target, error),
+          );
+    return pictureEmbed(target, await Promise.all(blobs.map(imageOf)));
   }
 
   /** Web pictures are shown as links. Loading one would reveal to its host who reads the note, and when. */
-  #externalLink(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
+  #externalLink(target: WrittenTarget, words: string): HTMLElement {
+    const url = webUrlOf(target);
     const link = document.createElement('span');
     link.textContent =
       url === undefined
@@ -114,7 +121,34 @@ export class Pictures {
     if (url === undefined) return link;
     link.className = 'note-link note-link-closed';
     link.title = url;
-    link.addEventListener('click', () => this.#follow(target));
+    link.addEventListener('click', () => this.#parts.follow(target));
     return link;
   }
+}
+
+/**
+ * @param pictures There are several if disconnected devices used the same name. A string is the error message for a
+ * picture that cannot be shown.
+ */
+function pictureEmbed({ target }: WrittenTarget, pictures: readonly (HTMLImageElement | string)[]): Embed {
+  const images = pictures.filter((one) => typeof one !== 'string');
+  const heading = (): readonly string[] =>
+    pictures.length === 1 ? [] : [t('severalPictures', { count: pictures.length, name: visible(target) })];
+  return {
+    draw: (look) => [...heading(), ...pictures.map((one) => (typeof one === 'string' ? one : sized(one.src, look)))],
+    ready: () => Promise.all(images.map((one) => one.decode().catch(() => undefined))),
+    close: () => images.forEach(({ src }) => URL.revokeObjectURL(src)),
+  };
+}
+
+/** The picture fits into the given size and keeps its proportions. */
+function sized(src: string, { words, width, height }: SizedWords): HTMLImageElement {
+  const image = Object.assign(new Image(width), { alt: words, src });
+  if (width !== undefined) Object.assign(image.style, { objectFit: 'contain', objectPosition: 'left' });
+  if (height !== undefined) image.style.maxHeight = `${height}px`;
+  return image;
+}
+
+function failure({ target }: WrittenTarget, error: unknown): string {
+  return t('pictureFailed', { name: visible(target), reason: messageOf(error) });
 }

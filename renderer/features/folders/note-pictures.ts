@@ -2,9 +2,9 @@
  * Finds the pictures that a note or record in the same folder embeds, so that the list can hide them. This is derived
  * from the notes' contents, so a picture is listed again once it is removed from its note.
  */
-import type { Api, KeyRow } from '../../../main/contract/index.ts';
+import type { Api, KeyRow, WrittenTarget } from '../../../main/contract/index.ts';
 import { isPicture } from '../files/kinds.ts';
-import { destinationOf } from '../../../main/shared/links/targets.ts';
+import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
 import { recordKindOf } from '../../../main/shared/content-type.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
@@ -28,7 +28,7 @@ export interface NotePicturesInit {
 export class NotePictures {
   readonly #init: NotePicturesInit;
   /** The pictures that each note embeds. A changed note keeps its old entry until the new one is loaded. */
-  readonly #shown = new Map<string, { readonly writtenAt: string; readonly keys: readonly string[] }>();
+  readonly #shown = new Map<string, { readonly writtenAt: string; readonly targets: readonly WrittenTarget[] }>();
   /** Recently added pictures, which may belong to a note that is not saved yet. */
   readonly #new = new Set<string>();
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
@@ -90,11 +90,9 @@ export class NotePictures {
       const { summaries } = await api
         .summaries({ bucket, keys: asked.map(({ key }) => key) })
         .catch(() => ({ summaries: [] }));
-      const found = new Map(
-        summaries.map(({ key, pictures = [] }) => [key, pictures.flatMap((target) => keysAt(target, { bucket, key }))]),
-      );
+      const found = new Map(summaries.map(({ key, pictures = [] }) => [key, pictures]));
       for (const { key, writtenAt } of asked)
-        this.#shown.set(key, { writtenAt, keys: found.get(key) ?? this.#shown.get(key)?.keys ?? [] });
+        this.#shown.set(key, { writtenAt, targets: found.get(key) ?? this.#shown.get(key)?.targets ?? [] });
     }
     this.#known = this.#pictures;
     this.#settle();
@@ -102,7 +100,12 @@ export class NotePictures {
   });
 
   #settle(): void {
-    this.#inNotes = new Set(this.#notes.flatMap(({ key }) => this.#shown.get(key)?.keys ?? []));
+    const { bucket } = this.#init;
+    const pictures = catalogueOf([...this.#pictures].map((key) => ({ bucket, key })));
+    const embedded = this.#notes.flatMap(({ key }) =>
+      (this.#shown.get(key)?.targets ?? []).flatMap((target) => resolve(target, { bucket, key }, pictures) ?? []),
+    );
+    this.#inNotes = new Set(embedded.filter((name) => name.bucket === bucket).map(({ key }) => key));
   }
 
   #after(ms: number, change: () => void): void {
@@ -113,14 +116,4 @@ export class NotePictures {
     }, ms);
     this.#timers.add(timer);
   }
-}
-
-function keysAt(
-  target: Parameters<typeof destinationOf>[0],
-  note: Parameters<typeof destinationOf>[1],
-): readonly string[] {
-  const destination = destinationOf(target, note);
-  return destination?.to === 'note'
-    ? destination.names.filter(({ bucket }) => bucket === note.bucket).map(({ key }) => key)
-    : [];
 }

@@ -6,8 +6,7 @@
   import { draw } from '../notes/draw.ts';
   import type { Piece } from '../notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { followLink } from '../notes/links.ts';
-  import { Pictures } from '../files/picture-store.ts';
+  import { picturesOf } from '../notes/links.ts';
 
   interface Props {
     name: KeyName;
@@ -15,7 +14,7 @@
   }
   let { name, page }: Props = $props();
   const app = getApp();
-  const pictures = untrack(() => new Pictures(app.client, name, (target) => void followLink(app, target, name)));
+  const pictures = untrack(() => picturesOf(app, name));
   onDestroy(() => pictures.close());
 
   // Links are not clickable in the history.

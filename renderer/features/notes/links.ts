@@ -1,11 +1,14 @@
 /** Follows the links in notes, and suggests link targets. */
-import type { KeyName } from '../../../main/contract/index.ts';
+import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { destinationOf, titleOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { newNameOf } from '../../../main/shared/links/resolve.ts';
+import { isExternal, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { toSearchQuery } from '../../../main/shared/search-query.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { findTarget } from '../files/find-target.ts';
+import { Pictures } from '../files/picture-store.ts';
+import type { EmbedParts } from './embedded-note.ts';
 import { t } from './messages.ts';
 
 const OFFERED_MAX = 12;
@@ -17,36 +20,33 @@ type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
  * user types.
  */
 export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
-  const destination = destinationOf(link, note);
-  if (destination === null) return notify('info', t('deadLink'));
-  if (destination.to === 'web') return void window.open(destination.url, '_blank', 'noopener,noreferrer');
-  const [first] = destination.names;
-  const found = (await existing(app, destination.names)) ?? (await movedTo(app, first));
-  if (found === undefined) {
-    app.overlays.offerNote(first);
-    notify('info', t('noteMissing', { name: visible(first.key) }));
-  }
-  app.router.go({ screen: 'keys', ...(found ?? first) });
+  const url = webUrlOf(link);
+  if (url !== undefined) return void window.open(url, '_blank', 'noopener,noreferrer');
+  const found = isExternal(link) ? undefined : await findTarget(app.client, link, note);
+  if (found !== undefined) return openTarget(app, found);
+  const name = newNameOf(link, note);
+  if (name === undefined) return notify('info', t('deadLink'));
+  app.overlays.offerNote(name);
+  notify('info', t('noteMissing', { name: visible(name.key) }));
+  app.router.go({ screen: 'keys', ...name });
 }
 
-async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise<KeyName | undefined> {
-  for (const name of names) {
-    // Assume that an unreadable key exists; its page explains the error.
-    const isThere = await readKey(client, name).then(
-      ({ siblings }) => siblings.some(({ deleted }) => !deleted),
-      () => true,
-    );
-    if (isThere) return name;
-  }
-  return undefined;
+function openTarget(app: LinkApp, found: ResolvedLink): void {
+  app.overlays.linkTarget = found.fragment === '' ? null : found;
+  app.router.go({ screen: 'keys', bucket: found.bucket, key: found.key });
 }
 
-/** Resolves a link that was written while its target moved, if exactly one note has the same title. */
-async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName | undefined> {
-  const title = titleOf(key);
-  const page = await client.search({ q: toSearchQuery(title), limit: OFFERED_MAX }).catch(() => null);
-  const [only, ...others] = (page?.hits ?? []).filter((hit) => titleOf(hit.key) === title);
-  return only === undefined || others.length > 0 ? undefined : { bucket: only.bucket, key: only.key };
+/** Returns the store for a note's pictures and embeds. Close it with the note. */
+export function picturesOf(app: LinkApp, note: KeyName): Pictures {
+  const parts: EmbedParts = {
+    client: app.client,
+    follow: (target, from) => void followLink(app, target, from),
+    open: (found) => openTarget(app, found),
+  };
+  return new Pictures(app.client, note, {
+    follow: (target) => void followLink(app, target, note),
+    embed: async (found) => (await import('./embedded-note.ts')).loadEmbed(parts, found),
+  });
 }
 
 /** Suggests notes whose name or text matches `typed`. For empty input it returns the first notes of the bucket. */

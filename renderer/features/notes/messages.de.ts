@@ -22,6 +22,8 @@ export default {
     codeDetail: 'Zeilen ohne Formatierung',
     newNote: 'Neue Notiz „{ $name }“',
     noteMissing: '„{ $name }“ gibt es noch nicht. Schreiben Sie los, um die Notiz anzulegen.',
+    sectionMissing: 'Diese Notiz hat keinen Abschnitt „{ $name }“.',
+    embedGone: 'Diese Notiz wurde gelöscht oder verschoben.',
     deadLink: 'Dieser Link führt nirgendwohin.',
     done: 'Erledigt',
     removed: 'entfernt:',

@@ -20,6 +20,8 @@ export const t = translator('notes', {
   codeDetail: 'lines as they are',
   newNote: 'New note “{ $name }”',
   noteMissing: 'There is no “{ $name }” yet. Write, and it is there.',
+  sectionMissing: 'This note has no section “{ $name }”.',
+  embedGone: 'This note was deleted or moved.',
   deadLink: 'This link leads nowhere.',
   done: 'Done',
   removed: 'gone:',

@@ -16,7 +16,7 @@ import { pasting } from './pasting.ts';
 import { targetsIn } from '../../../main/shared/links/relink.ts';
 import { tables } from './tables.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
-import { linkAt } from './editor-syntax.ts';
+import { linkAt, pictureBeside } from './editor-syntax.ts';
 
 export interface PageParts extends CompletionParts {
   readonly onFormats: (formats: Formats) => void;
@@ -80,10 +80,11 @@ function decorationsOf({ state, viewport, hasFocus }: EditorView, picture: PageP
   return pageDecorations({ state, from: viewport.from, to: viewport.to, hasFocus, picture });
 }
 
-/** Opens the link at the cursor, for keyboard users. */
+/** Opens the link or embed at the cursor, for keyboard users. */
 function openLink(onFollow: PageParts['onFollow']): Command {
   return ({ state }) => {
-    const link = linkAt(state, state.selection.main.head);
+    const { head } = state.selection.main;
+    const link = linkAt(state, head) ?? pictureBeside(state, head, -1) ?? pictureBeside(state, head, 1);
     if (link !== null) onFollow(link);
     return link !== null;
   };

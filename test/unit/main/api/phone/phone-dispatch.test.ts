@@ -73,6 +73,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'putFile',
     'putPart',
     'readFile',
+    'resolveLinks',
     'restoreVersion',
     'rows',
     'sayMerging',
