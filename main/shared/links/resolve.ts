@@ -100,9 +100,9 @@ export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly Resol
   return [...new Map(names.map((name) => [idOf(name), name])).values()];
 }
 
-/** The key to create for a link that leads nowhere. A `#` before a space is part of the title, as in `C# notes`. */
+/** The key to create for a link that leads nowhere. A `#` next to a space is part of the title, as in `C# notes`. */
 export function newNameOf({ kind, target }: WrittenTarget, note: KeyName): KeyName | undefined {
-  const attempts = attemptsOf({ kind, target: target.replace(/#\S.*/s, '') }, note);
+  const attempts = attemptsOf({ kind, target: target.replace(/(?<!\s)#\S.*/s, '') }, note);
   const first = attempts.find(({ path }) => !/^\.\.?\//.test(path));
   return first === undefined || first.written === '' || first.path === ''
     ? undefined
