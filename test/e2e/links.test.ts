@@ -10,7 +10,8 @@ import { assertUsable, close, goTo } from './browser.ts';
 import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
-const PICTURE = '<svg xmlns="http://www.w3.org/2000/svg" width="24" height="12"><path d="M0 0h24v12H0" fill="teal"/></svg>';
+const PICTURE =
+  '<svg xmlns="http://www.w3.org/2000/svg" width="24" height="12"><path d="M0 0h24v12H0" fill="teal"/></svg>';
 const FILLER = 'Oil the blade.\n\n'.repeat(80);
 
 const stage = setStage(1, async () => {

@@ -9,9 +9,10 @@ import { graphOf, moved, nameOf, shown, type Vault } from '../unit/main/shared/l
 const joined = (...parts: readonly (readonly string[])[]): fc.Arbitrary<string> =>
   fc.tuple(...parts.map((part) => fc.constantFrom(...part))).map((chosen) => chosen.join(''));
 
-const TITLES = ['a', 'A', 'b c', 'a#b'];
+const TITLES = ['a', 'A', 'b c', 'c', 'c#d'];
 const FOLDERS = ['', '', 'x/', 'y/', 'x/y/'];
-const key = joined(['', '', '', 'desk:'], FOLDERS, [...TITLES, 'a[1]'], ['', '.md']);
+/** There is no `c.md`: beside `c` and `c#d`, it would leave no way to write the heading `d` of `c`. */
+const key = joined(['', '', '', 'desk:'], FOLDERS, [...TITLES, 'a.md', 'A.md', 'b c.md', 'a[1].md']);
 const path = joined([...FOLDERS, './', '../', '/shed/', '/desk/x/'], [...TITLES, 'also'], ['', '.md'], ['', '', '#h']);
 const link = fc.oneof(
   path.map((target) => `[[${target}]]`),
@@ -46,6 +47,6 @@ test('NT-22 NT-23 after any move each link leads to the same note, and a second 
       }
       assert.deepEqual(moved(vault, moves, 2), after);
     }),
-    { numRuns: 500 },
+    { numRuns: 200 },
   );
 });

@@ -77,23 +77,46 @@ function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Ch
   });
   const holds = ({ link, was }: Followed): boolean => {
     const now = resolve(link, note, after);
-    if (now === undefined || !isSameKey(now, nameAfter(was)) || (was.isUnique && !now.isUnique)) return false;
+    if (now?.written !== was.written || !isSameKey(now, nameAfter(was)) || (was.isUnique && !now.isUnique))
+      return false;
     // Other programs read an address only as a path from the note's folder.
     return link.kind === 'name' || was.step !== 'folder' || now.step === 'folder';
   };
   const broken = new Map(followed.filter((one) => !holds(one)).map((one) => [pathId(one.link, one.was.written), one]));
   if (broken.size === 0) return [];
-  // No new path equals an old one, so that a second application changes nothing, even after a swap of two titles.
-  const fits = (kind: Rewrite['kind'], target: string, name: KeyName): boolean => {
-    const now = broken.has(pathId({ kind }, target)) ? undefined : resolve({ kind, target }, note, after);
-    return now !== undefined && isSameKey(now, name) && now.isUnique && now.written === target;
-  };
-  const rewrites = [...broken.values()].flatMap(({ link: { kind }, was }): readonly Rewrite[] => {
-    const name = nameAfter(was);
-    const from = was.written;
-    const short = kind === 'name' ? namesFor(name, note, was).find((one) => fits(kind, one, name)) : undefined;
+  /** The `#fragments` that follow each path. With one of them, a new path could spell the title of another key. */
+  const fragments = new Map<string, string[]>();
+  for (const { link, was } of followed) {
+    const id = pathId(link, was.written);
+    const same = fragments.get(id) ?? [];
+    same.push(link.target.trim().slice(was.written.length).trimStart());
+    fragments.set(id, same);
+  }
+  /** `relinked` leaves a link that begins with a new path, so no link that must change may begin with one. */
+  const beginnings = new Set(
+    followed
+      .filter(({ link, was }) => broken.has(pathId(link, was.written)))
+      .flatMap(({ link, was }) =>
+        splitsOf(link)
+          .filter(({ written }) => written.length >= was.written.length)
+          .map(({ written }) => pathId(link, written)),
+      ),
+  );
+  const rewrites = [...broken].flatMap(([id, { link, was }]): readonly Rewrite[] => {
+    const [{ kind }, from, name] = [link, was.written, nameAfter(was)];
+    const fits = (as: Rewrite['kind'], path: string): boolean =>
+      !beginnings.has(pathId({ kind: as }, path)) &&
+      (fragments.get(id) ?? []).every((fragment) => {
+        const next = { kind: as, target: path + fragment };
+        // No new path equals an old one, so that a second application changes nothing, even after a swap of titles.
+        if (splitsOf(next).some(({ written }) => written.length >= path.length && broken.has(pathId(next, written))))
+          return false;
+        const now = resolve(next, note, after);
+        return now?.written === path && now.isUnique && isSameKey(now, name);
+      });
+    const short = kind === 'name' ? namesFor(name, note, was).find((path) => fits(kind, path)) : undefined;
     if (short !== undefined) return [{ kind, from, to: short }];
-    const to = addressesFor(name, note, was).find((one) => fits('address', one, name));
+    const to = addressesFor(name, note, was).find((path) => fits('address', path));
     return to === undefined ? [] : [{ kind, from, to, ...(kind === 'name' && { label: titleOf(name.key) }) }];
   });
   // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
@@ -131,10 +154,11 @@ function addressesFor(name: KeyName, note: KeyName, { written }: Resolved): read
   return spellings([...(written.startsWith('./') ? [] : [relative]), dotted(relative), addressTo(name)], written);
 }
 
-/** Prefers paths without `.md`, unless the old link had it. */
+/** Prefers paths without `.md`, unless the old link had it. As a last resort it adds `.md`. */
 function spellings(paths: readonly string[], written: string): readonly string[] {
   const short = paths.map((path) => path.replace(/(?<=[^/])\.md$/i, ''));
-  return /\.md$/i.test(written) ? [...paths, ...short] : [...short, ...paths];
+  const preferred = /\.md$/i.test(written) ? [...paths, ...short] : [...short, ...paths];
+  return [...preferred, ...short.map((path) => `${path}.md`)];
 }
 
 function dotted(path: string): string {

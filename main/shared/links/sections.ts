@@ -75,7 +75,9 @@ function headingIn(all: readonly Heading[], within: Place, wanted: string): Plac
 
 /** An id names its list item or top-level block. An id in a paragraph of its own names the block above it. */
 function blockOf(text: string, tree: Tree, id: string): Place | undefined {
-  const mark = nodesIn(tree, /^BlockId$/).find(({ from, to }) => text.slice(from, to).toLowerCase() === id.toLowerCase());
+  const mark = nodesIn(tree, /^BlockId$/).find(
+    ({ from, to }) => text.slice(from, to).toLowerCase() === id.toLowerCase(),
+  );
   if (mark === undefined) return undefined;
   let block = mark;
   while (block.name !== 'ListItem' && block.parent?.type.isTop === false) block = block.parent;

@@ -268,8 +268,7 @@ function keepInView(view: EditorView, y: 'center' | 'start' = 'center'): void {
   // A picture's height is known only after layout.
   const again = (): void =>
     void requestAnimationFrame(() => {
-      if (!end.signal.aborted)
-        view.dispatch({ effects: EditorView.scrollIntoView(placeOf(view.state), { y }) });
+      if (!end.signal.aborted) view.dispatch({ effects: EditorView.scrollIntoView(placeOf(view.state), { y }) });
     });
   view.dom.addEventListener('load', again, options);
   for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown'])

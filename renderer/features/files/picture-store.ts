@@ -93,7 +93,8 @@ export class Pictures {
 
   async #fetch(target: WrittenTarget): Promise<Embed | string> {
     const found = await findTarget(this.#client, target, this.#note);
-    const blobs = found === undefined ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
+    const blobs =
+      found === undefined ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
     if (blobs.length === 0) {
       if (found !== undefined && this.#parts.embed !== undefined) return this.#parts.embed(found);
       const isNote = target.kind === 'name' && !/\.[a-z]{3,4}(?:#|$)/i.test(target.target);

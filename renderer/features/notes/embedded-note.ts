@@ -136,7 +136,10 @@ class EmbeddedNote implements Embed {
   #fill(frame: HTMLElement, words: string): void {
     const [{ follow, open }, found, content] = [this.#parts, this.#found, this.#content];
     const title = document.createElement('a');
-    const path = [titleOf(found.key), ...(content === undefined || found.fragment.startsWith('^') ? [] : [found.fragment])];
+    const path = [
+      titleOf(found.key),
+      ...(content === undefined || found.fragment.startsWith('^') ? [] : [found.fragment]),
+    ];
     title.textContent = words || visible(path.filter(Boolean).join(' › '));
     asLink(title, found.key, () => open(found));
     frame.className = content === undefined ? '' : 'note-embed';

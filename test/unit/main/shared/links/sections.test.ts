@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { excerptOf, sectionOf } from '../../../../../main/shared/links/sections.ts';
 
 test('NT-27 a heading names its section, however the link spells it', () => {
-  const note = '---\na: b\n---\n# C\n\n## Use\n\none\n\n# C++\n\n## Use\n\ntwo\n\n### Deep\n\n```\n# Code\n```\n\n## *Why?* [not](x)';
+  const note =
+    '---\na: b\n---\n# C\n\n## Use\n\none\n\n# C++\n\n## Use\n\ntwo\n\n### Deep\n\n```\n# Code\n```\n\n## *Why?* [not](x)';
   assert.equal(sectionOf(note, '')?.from, note.indexOf('# C'));
   assert.equal(excerptOf(note, 'c'), '# C\n\n## Use\n\none');
   assert.equal(excerptOf(note, 'C++#use'), '## Use\n\ntwo\n\n### Deep\n\n```\n# Code\n```');
