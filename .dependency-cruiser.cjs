@@ -41,7 +41,7 @@ const LAYERS = {
     ['features/forms'],
     ['features/text'],
     ['features/copies', 'features/diagnostics'],
-    ['features/files'],
+    ['features/files', 'features/outline', 'features/tags', 'features/templates'],
     ['features/notes'],
     ['features/conflicts'],
     ['features/history'],

@@ -34,6 +34,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
   links: {
     params: v.strictObject(keyName),
     http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/links' },
+    phone: true,
     handle: (host, name) => host.session.links.links(name),
   },
   resolveLinks: {
@@ -50,11 +51,13 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
   tags: {
     params: v.strictObject({ bucket: optional(bucket) }),
     http: { method: 'GET', path: '/v1/tags', query: { bucket: 'text' } },
+    phone: true,
     handle: (host, params) => host.session.links.tags(params),
   },
   tagged: {
     params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
     http: { method: 'GET', path: '/v1/tags/:tag', query: RANGE_QUERY },
+    phone: true,
     handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
   },
   titles: {

@@ -8,7 +8,7 @@
   import { Deletion } from '../features/history/deletion.svelte.ts';
   import { FolderView } from '../features/table/folder-view.svelte.ts';
   import EditorPane from '../features/editor/EditorPane.svelte';
-  import { getPanes } from '../features/editor/panes.svelte.ts';
+  import { getPanes } from '../context/panes.svelte.ts';
   import AwayLine from '../features/folders/OfflineLine.svelte';
   import DeleteDialog from '../features/folders/DeleteDialog.svelte';
   import KeyList from '../features/folders/KeyList.svelte';

@@ -4,7 +4,7 @@
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
   import Later from '../ui/Lazy.svelte';
-  import { getPanes } from '../features/editor/panes.svelte.ts';
+  import { getPanes } from '../context/panes.svelte.ts';
   import FileDrop from '../features/files/FileDrop.svelte';
   import MoveProgress from '../features/folders/MoveProgress.svelte';
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';

@@ -11,6 +11,7 @@
   import Leaf from '../ui/Leaf.svelte';
   import NavLink from './NavLink.svelte';
   import StatusFooter from './StatusFooter.svelte';
+  import TagsLink from './TagsLink.svelte';
 
   import { VIEWS } from './views.ts';
   import { t } from './messages.ts';
@@ -48,6 +49,7 @@
     {/each}
   </ul>
 
+  <TagsLink />
   <FavouriteLinks />
 
   <div class="section">

@@ -11,7 +11,7 @@ import { Uploads, setUploads } from '../features/files/uploads.svelte.ts';
 import { PairingHost, setPairingHost } from '../features/team/pairing-host.svelte.ts';
 import { TypedAhead, setTypedAhead } from '../features/editor/typed-ahead.ts';
 import { ClosedEntries, setClosedEntries } from '../features/editor/closed-entries.ts';
-import { Panes, setPanes } from '../features/editor/panes.svelte.ts';
+import { Panes, setPanes } from '../context/panes.svelte.ts';
 import { Isolation, setIsolation } from '../features/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../features/team/first-sync.svelte.ts';
 

@@ -55,6 +55,11 @@ export default {
     palettePlaceholder: 'Wort suchen oder Befehl ausführen…',
     results: 'Ergebnisse',
 
+    newFromTemplate: 'Neue Notiz aus Vorlage: { $name }',
+    taggedCount: `{ $count ->
+      [one] { $count } Notiz
+     *[other] { $count } Notizen
+    }`,
     searching: 'Suche läuft…',
     searchFailed: 'Ihre Notizen konnten nicht durchsucht werden. { $reason }',
     indexing: 'Der Index wird erstellt: Gleich gibt es vielleicht mehr Treffer.',

@@ -49,6 +49,11 @@ export const t = translator('app', {
   palettePlaceholder: 'Find any word, or do something…',
   results: 'Results',
 
+  newFromTemplate: 'New note from template: { $name }',
+  taggedCount: `{ $count ->
+    [one] { $count } note
+   *[other] { $count } notes
+  }`,
   searching: 'Searching…',
   searchFailed: 'Your notes could not be searched. { $reason }',
   indexing: 'The index is being made: there may be more in a minute.',

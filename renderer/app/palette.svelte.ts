@@ -1,5 +1,5 @@
 /** The state of the `Ctrl+K` palette. It lists recent notes or search results first, then the matching commands. */
-import type { KeyPage, SearchHit } from '../../main/contract/index.ts';
+import type { KeyPage, SearchHit, TagCount } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
 import { messageOf } from '../client/client.ts';
@@ -8,6 +8,8 @@ import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/cont
 import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { existingPages } from '../context/recent-pages.ts';
 import { recordKindsOf, type Typed } from '../features/folders/record-kinds.ts';
+import { bucketIn } from '../context/screens.ts';
+import { findTemplates } from '../features/templates/find-templates.ts';
 import type { Features } from './features.ts';
 import { t } from './messages.ts';
 
@@ -28,6 +30,14 @@ interface Hit extends Typed {
   readonly words?: string;
 }
 
+interface Found {
+  readonly hits: readonly Hit[];
+  readonly tags?: readonly TagCount[];
+  readonly isMore: boolean;
+  readonly complete: boolean;
+  readonly failure: string;
+}
+
 type PaletteFeatures = Pick<Features, 'offlineDevices' | 'pairingHost'>;
 
 export class Palette {
@@ -38,6 +48,7 @@ export class Palette {
   #found = $state.raw<readonly Command[]>([]);
   /** Recently opened notes, without the open one. */
   #recent = $state.raw<readonly Command[]>([]);
+  #templates = $state.raw<readonly Command[]>([]);
   /** The query that `#found` belongs to. */
   #foundFor = $state('');
   /** False while the index is being built. */
@@ -57,7 +68,7 @@ export class Palette {
       words.every((word) => `${label} ${detail} ${line}`.toLowerCase().includes(word));
     // While a search is pending, filter the old results so that Enter cannot open one that does not match.
     const found = words.length === 0 ? this.#recent : this.isSearching ? this.#found.filter(has) : this.#found;
-    return [...found, ...commandsOf(this.#app, this.#features.pairingHost).filter(has)];
+    return [...found, ...[...commandsOf(this.#app, this.#features.pairingHost), ...this.#templates].filter(has)];
   });
 
   /** The status line below the list. It reports "nothing found" only after the search has finished. */
@@ -74,6 +85,7 @@ export class Palette {
     this.#features = features;
     this.#app = app;
     void this.#loadRecent();
+    void this.#loadTemplates();
   }
 
   get isSearching(): boolean {
@@ -121,13 +133,29 @@ export class Palette {
     this.#keepingSelection(() => (this.#recent = existing));
   }
 
+  async #loadTemplates(): Promise<void> {
+    const { client, buckets, overlays } = this.#app;
+    const bucket = bucketIn(this.#app);
+    this.#templates = (await findTemplates(client, buckets ?? [], bucket)).map((template) => ({
+      id: `template:${JSON.stringify([template.bucket, template.key])}`,
+      label: t('newFromTemplate', { name: visible(template.label) }),
+      detail: t('writeGroup'),
+      kind: 'action',
+      run: () => overlays.showNewFromTemplate(bucket, template),
+    }));
+  }
+
   async #find(query: string): Promise<void> {
     const search = ++this.#search;
-    const [{ hits, isMore, complete, failure }, names] = await Promise.all([this.#hits(query), this.#names(query)]);
+    const [{ hits, tags = [], isMore, complete, failure }, names] = await Promise.all([
+      this.#hits(query),
+      this.#names(query),
+    ]);
     const all = new Map(
       [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
     );
-    const found = await this.#toCommands([...all.values()].toReversed());
+    const notes = await this.#toCommands([...all.values()].toReversed());
+    const found = [...notes, ...tags.map((tag) => this.#tagCommand(tag))];
     if (search !== this.#search) return;
     this.offline = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
     [this.#hasMore, this.#isComplete, this.#error] = [isMore, complete, failure];
@@ -146,16 +174,11 @@ export class Palette {
       );
   }
 
-  async #hits(
-    q: string,
-  ): Promise<{
-    readonly hits: readonly Hit[];
-    readonly isMore: boolean;
-    readonly complete: boolean;
-    readonly failure: string;
-  }> {
-    if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
+  async #hits(q: string): Promise<Found> {
     try {
+      const tagged = /^#\S*$/.test(q) ? await this.#tagged(q.slice(1)) : undefined;
+      if (tagged !== undefined) return tagged;
+      if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
       const { hits, next, complete } = await this.#app.client.search({ q: toSearchQuery(q), limit: HITS_MAX });
       return {
         hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
@@ -166,6 +189,27 @@ export class Palette {
     } catch (error) {
       return { hits: [], isMore: false, complete: false, failure: messageOf(error) };
     }
+  }
+
+  /** Finds the notes with this tag, and the tags that contain it. `undefined` if no tag does. */
+  async #tagged(typed: string): Promise<Found | undefined> {
+    const { client } = this.#app;
+    const { tags: all, complete } = await client.tags({});
+    const wanted = typed.normalize('NFC').toLowerCase();
+    const tags = all.filter(({ tag }) => tag.toLowerCase().includes(wanted)).slice(0, HITS_MAX);
+    if (tags.length === 0) return undefined;
+    const hits = typed === '' ? [] : (await client.tagged({ tag: typed, limit: HITS_MAX })).keys;
+    return { hits, tags, isMore: false, complete, failure: '' };
+  }
+
+  #tagCommand({ tag, count }: TagCount): Command {
+    return {
+      id: `tag:${tag}`,
+      label: `#${visible(tag)}`,
+      detail: t('taggedCount', { count }),
+      kind: 'screen',
+      run: () => this.#app.router.go({ screen: 'tags', tag }),
+    };
   }
 
   async #names(typed: string): Promise<{ readonly hits: readonly Hit[]; readonly away: readonly string[] }> {

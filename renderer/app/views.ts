@@ -35,6 +35,10 @@ export const VIEWS: Views = {
     ),
     icon: FileText,
   },
+  tags: view(
+    () => import('../features/tags/TagsView.svelte'),
+    ({ tag }) => ({ tag }),
+  ),
   merge: {
     ...view(
       () => import('../features/conflicts/MergeView.svelte'),

@@ -4,6 +4,7 @@ import type { t } from './messages.ts';
 export default {
   context: {
     notesScreen: 'Notizen & Listen',
+    tagsScreen: 'Tags',
     conflictsScreen: 'Konflikte',
     activityScreen: 'Änderungen',
     teamScreen: 'Team',

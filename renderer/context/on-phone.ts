@@ -8,6 +8,7 @@ const MENU_LINES: readonly MenuEntry[] = ['keys', 'conflicts'];
 
 const COMMANDS: ReadonlySet<string> = new Set([
   'keys',
+  'tags',
   'conflicts',
   'new-key',
   'new-note',

@@ -31,6 +31,8 @@ export class Overlays {
   newKeyPath = $state('');
   /** The kind of the new key. `null` derives it from the name. */
   newKeyKind = $state<KeyKind | null>(null);
+  /** The note that the new key starts as a copy of. */
+  newKeyTemplate = $state.raw<KeyName | null>(null);
   /** Counts spreadsheet imports. Each one switches its folder to the table view. */
   sheetImports = $state(0);
   /** The folder of the last import. Its table takes the focus when it is mounted. */
@@ -127,7 +129,13 @@ export class Overlays {
     this.newKeyBucket = bucket;
     this.newKeyPath = path;
     this.newKeyKind = kind;
+    this.newKeyTemplate = null;
     this.show('new-key');
+  }
+
+  showNewFromTemplate(bucket: string, template: KeyName): void {
+    this.showNewKey(bucket, 'note');
+    this.newKeyTemplate = template;
   }
 
   /** Marks the key that is opened next as new. @param text Initial text that replaces the kind's template. */

@@ -45,9 +45,8 @@ export function inviteIn(hash: string): string | null {
 }
 
 export function hrefOf(route: Route): string {
-  const { screen, bucket, key }: { readonly screen: Route['screen']; readonly bucket?: string; readonly key?: string } =
-    route;
-  const names = [bucket, key].filter((name) => name !== undefined && name !== '');
+  const { screen, bucket, key, tag }: Pick<Route, 'screen'> & Partial<Record<'bucket' | 'key' | 'tag', string>> = route;
+  const names = [bucket, key, tag].filter((name) => name !== undefined && name !== '');
   return `#/${[SCREENS[screen].address, ...names].map((name) => encodeURIComponent(name ?? '')).join('/')}`;
 }
 

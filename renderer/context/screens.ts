@@ -9,6 +9,7 @@ interface NamesOf {
   readonly nothing: object;
   readonly bucket: { readonly bucket: string };
   readonly 'bucket?': { readonly bucket?: string };
+  readonly 'tag?': { readonly tag?: string };
   readonly key: { readonly bucket: string; readonly key: string };
   readonly 'key?': { readonly bucket?: string; readonly key?: string };
   readonly 'bucket? key?': { readonly bucket?: string; readonly key?: string };
@@ -29,6 +30,7 @@ interface ScreenEntry<Line = MenuEntry> {
 export const SCREENS = {
   welcome: { address: 'welcome', takes: 'nothing', label: null, letter: null, menu: null },
   keys: { address: 'keys', takes: 'bucket? key?', label: () => t('notesScreen'), letter: 'k', menu: 'keys' },
+  tags: { address: 'tags', takes: 'tag?', label: () => t('tagsScreen'), letter: null, menu: 'keys' },
   merge: { address: 'conflicts', takes: 'key', label: null, letter: null, menu: 'conflicts' },
   conflicts: {
     address: 'conflicts',
@@ -64,6 +66,7 @@ const READ: { readonly [T in keyof NamesOf]: (bucket: string, key: string) => Na
   nothing: () => ({}),
   bucket: (bucket) => (bucket ? { bucket } : null),
   'bucket?': (bucket) => (bucket ? { bucket } : {}),
+  'tag?': (tag) => (tag ? { tag } : {}),
   key: (bucket, key) => (bucket && key ? { bucket, key } : null),
   'key?': (bucket, key) => (bucket && key ? { bucket, key } : {}),
   'bucket? key?': (bucket, key) => (bucket ? { bucket, ...(key && { key }) } : {}),

@@ -85,3 +85,64 @@ test('WN-263 the outline leads to a heading by keyboard, and follows typing', TI
   await assertUsable(page, 'the outline');
   await close(opened);
 });
+
+test('WN-264 WN-265 WN-266 a note starts from a template, whose picture lists it', TIMEOUT, async () => {
+  await write(
+    'Templates',
+    'logo.svg',
+    '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>',
+    'image/svg+xml',
+  );
+  await write('Templates', 'Visit', '![Logo](logo.svg)\n\nVisit to {{title}}: ');
+  const opened = await stage.open('#/keys/Shed');
+  const { page } = opened;
+  await page.getByTestId('new-key').click();
+  await page.getByTestId('new-key-template').waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-item').filter({ hasText: 'from template: Visit' }).click();
+  await page.getByTestId('new-key-name').fill('Miller');
+  await screenshotThemes(page, 'new-from-template');
+  await assertAccessible(page, 'a new page with templates');
+  await page.getByTestId('new-key-name').press('Enter');
+  await page.keyboard.type('fine');
+  await page.getByTestId('editor-text').locator('img[src^="data:image/svg+xml"]').waitFor();
+  await soon(async () =>
+    assert.match((await stage.member().ask('GET', pathOf('Shed', 'Miller'))).text, /Visit to Miller: fine$/),
+  );
+
+  await goTo(page, '#/keys/Templates/logo.svg');
+  await page.locator('[data-testid=editor][aria-label="logo.svg"]').getByTestId('toggle-side-panel').click();
+  const links = page.getByTestId('links-here').getByRole('link');
+  await soon(async () => assert.equal(await links.count(), 2));
+  await screenshotThemes(page, 'links-here');
+  await links.filter({ hasText: 'Miller' }).click();
+  await page.getByTestId('links-here').filter({ hasText: 'Nothing on this device links here' }).waitFor();
+  await write('Shed', 'Plan', 'See [[miller]].');
+  await links.filter({ hasText: 'Plan' }).waitFor();
+  await close(opened);
+});
+
+test('WN-267 WN-268 tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
+  await write('Shed', 'Pump', 'Leaks.');
+  const opened = await stage.open('#/keys/Shed/Pump');
+  const { page } = opened;
+  await page.getByTestId('editor-text').click();
+  assert.equal(await page.getByTestId('nav-tags').count(), 0);
+  await write('Lists', 'Roof', 'Tiles #urgent #outside/top');
+  await page.getByTestId('nav-tags').waitFor();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.type(' #ur');
+  await page.getByRole('option', { name: '#urgent' }).click();
+  await page.keyboard.type(' today');
+  await page.locator('.cm-tag').click();
+  const notes = page.getByTestId('tagged').locator('strong');
+  await soon(async () => assert.deepEqual(await notes.allInnerTexts(), ['Pump', 'Roof']));
+  await soon(async () => assert.match(await page.getByTestId('tag').last().innerText(), /^#urgent\s2$/));
+  await screenshotThemes(page, 'tags');
+  await assertUsable(page, 'tags');
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('#outside');
+  const items = page.getByTestId('palette-item').locator('.label');
+  await soon(async () => assert.deepEqual(await items.allInnerTexts(), ['Roof', '#outside/top']));
+  await close(opened);
+});

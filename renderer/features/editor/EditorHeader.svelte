@@ -19,7 +19,7 @@
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import ContentTypeSelect from './ContentTypeSelect.svelte';
-  import { getPanes } from './panes.svelte.ts';
+  import { getPanes } from '../../context/panes.svelte.ts';
   import TitleField from './TitleField.svelte';
   import { t } from './messages.ts';
 

@@ -13,7 +13,7 @@
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getClosedEntries } from './closed-entries.ts';
-  import { getPanes } from './panes.svelte.ts';
+  import { getPanes } from '../../context/panes.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {

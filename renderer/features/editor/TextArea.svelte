@@ -103,7 +103,12 @@
     let page = $state.raw<TextEditorState['page']>(null);
     let gone = false;
     let others = $state.raw<RemoteTyping | null>(null);
-    const begin = ({ TextEditor: Editor, notePage, othersTyping }: Awaited<ReturnType<typeof textEditor>>): void => {
+    const begin = ({
+      TextEditor: Editor,
+      notePage,
+      othersTyping,
+      noteTags,
+    }: Awaited<ReturnType<typeof textEditor>>): void => {
       if (gone) return;
       page = notePage({
         onFormats: (formats) => (note.formats = formats),
@@ -114,6 +119,8 @@
         attach,
         tell: (words) => notify('info', words),
       });
+      const onTag = (tag: string): void => app.router.go({ screen: 'tags', tag });
+      page = [page, noteTags({ allTags: async () => (await app.client.tags({})).tags, onTag })];
       others = othersTyping((at) => (live.cursor = at === null ? null : storedOffset(entry.text, at)));
       editor = new Editor({
         parent,

@@ -3,14 +3,14 @@ import { chunk } from '../../ui/lazy-import.ts';
 
 export const formArea = chunk(() => import('./forms/FormArea.svelte'));
 export const noteBar = chunk(() => import('./NoteBar.svelte'));
-export const sidePanel = chunk(() => import('../outline/SidePanel.svelte'));
 export const textEditor = chunk(async () => {
-  const [{ TextEditor }, { notePage }, { othersTyping }] = await Promise.all([
+  const [{ TextEditor }, { notePage }, { othersTyping }, { noteTags }] = await Promise.all([
     import('./codemirror.ts'),
     import('../notes/page.ts'),
     import('./remote-typing.ts'),
+    import('../tags/note-tags.ts'),
   ]);
-  return { TextEditor, notePage, othersTyping };
+  return { TextEditor, notePage, othersTyping, noteTags };
 });
 
 /** Prefetches the editors when the window is idle, so that opening a key does not wait for code. */

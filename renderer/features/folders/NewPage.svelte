@@ -9,6 +9,8 @@
   import { freeKey } from '../../client/free-key.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../forms/record-template.ts';
   import { kindOfName, TEMPLATES } from '../forms/templates.ts';
+  import { findTemplates, type NoteTemplate } from '../templates/find-templates.ts';
+  import { messageOf } from '../../client/client.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { KeyName } from '../../../main/contract/index.ts';
@@ -44,7 +46,9 @@
   const isTaken = $derived(taken !== null && isSameKey(taken, asked));
   let chosen = $derived<KeyKind | null>(overlays.newKeyKind);
   let neighbours = $state.raw(NO_NEIGHBOURS);
-  const kind = $derived(chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title)));
+  let templates = $state.raw<readonly NoteTemplate[]>([]);
+  const source = $derived(overlays.newKeyTemplate);
+  const kind = $derived(source === null ? (chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title))) : 'note');
 
   /** Raw JSON is offered only if the title or the command that opened the page asks for it. */
   const offered = $derived(
@@ -64,6 +68,13 @@
   $effect(() => {
     const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
     untrack(() => void loadNeighbours(of, prefix));
+  });
+
+  $effect(() => {
+    const of = inBucket;
+    void untrack(() => findTemplates(app.client, app.buckets ?? [], of)).then((found) => {
+      if (of === inBucket) templates = found;
+    });
   });
 
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
@@ -94,13 +105,29 @@
       wanted.key,
     ).catch(() => wanted.key);
     const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(wanted, key));
-    isBeginning = false;
-    if (overlays.open !== 'new-key' || isRefused) return typedAhead.end();
     const name = { bucket: wanted.bucket, key };
+    const text = isRefused ? null : await firstText(name);
+    isBeginning = false;
+    if (overlays.open !== 'new-key' || text === null) return typedAhead.end();
     typedAhead.rename(name);
     overlays.close();
-    overlays.beginKey(name, kind, kind === 'record' ? neighbours.record : undefined);
+    overlays.beginKey(name, kind, text);
     app.router.go({ screen: 'keys', ...name });
+  }
+
+  /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
+  async function firstText(name: KeyName): Promise<string | null | undefined> {
+    const template = source;
+    if (template === null) return kind === 'record' ? neighbours.record : undefined;
+    try {
+      const { fillTemplate } = await import('../templates/fill-template.ts');
+      const text = await fillTemplate(app.client, template, name, new Date());
+      if (text === null) notify('error', t('templateGone'));
+      return text;
+    } catch (error) {
+      notify('error', t('templateFailed', { reason: messageOf(error) }));
+      return null;
+    }
   }
 
   /**
@@ -202,13 +229,28 @@
           name="kind"
           value={template.kind}
           checked={kind === template.kind}
-          onchange={() => (chosen = template.kind)}
+          onchange={() => ([chosen, overlays.newKeyTemplate] = [template.kind, null])}
           data-testid={`new-key-kind-${template.kind}`}
         />
         <Icon size={15} aria-hidden="true" />{template.label}
       </label>
     {/each}
   </fieldset>
+  {#if templates.length > 0}
+    <label class="folder">
+      <span>{t('template')}</span>
+      <select
+        bind:value={
+          () => templates.findIndex((one) => source !== null && isSameKey(one, source)),
+          (index) => (overlays.newKeyTemplate = templates[index] ?? null)
+        }
+        data-testid="new-key-template"
+      >
+        <option value={-1}>{t('noTemplate')}</option>
+        {#each templates as { label }, index (index)}<option value={index}>{visible(label)}</option>{/each}
+      </select>
+    </label>
+  {/if}
   {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
       {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
     </p>{/if}
@@ -238,7 +280,7 @@
     color: var(--text-muted);
     font-size: var(--size-s);
   }
-  .folder input {
+  .folder :is(input, select) {
     flex: 0 1 16rem;
     min-width: 0;
     height: var(--control-height);

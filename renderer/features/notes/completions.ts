@@ -1,4 +1,4 @@
-/** Autocompletion in notes: link targets after `[[`, and block types after `/`. */
+/** Autocompletion in notes: link targets after `[[`, tags after `#`, and block types after `/`. */
 import {
   autocompletion,
   type Completion,
@@ -9,6 +9,7 @@ import { Prec, StateEffect, StateField, type EditorState, type Extension } from 
 import { keymap, type Command } from '@codemirror/view';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { completeTag } from '../tags/note-tags.ts';
 import { insertCode, insertTable, setLines } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
 import { linkTo, titleOf } from '../../../main/shared/links/targets.ts';
@@ -55,7 +56,7 @@ export function completions({ note, notesFor }: CompletionParts): Extension {
     justTyped,
     // Must run before the completion list's own Escape binding.
     Prec.highest(keymap.of([{ key: 'Escape', run: dismissSlashCommand }])),
-    autocompletion({ override: [links, blocks], icons: false }),
+    autocompletion({ override: [links, blocks, completeTag], icons: false }),
     Prec.high(keymap.of([{ key: 'Enter', run: runSlashCommand }])),
   ];
 }

@@ -1,14 +1,15 @@
 <script lang="ts">
-  /** The panel beside the open key. In a narrow editor it lies above the text. */
+  /** The outline and the links to the open key. In a narrow window it lies above the text. */
   import type { Command } from '@codemirror/view';
   import type { Attachment } from 'svelte/attachments';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import type { Entry } from '../editor/entry.svelte.ts';
+  import type { OpenKey } from './open-key.ts';
+  import LinksHere from './LinksHere.svelte';
   import Outline from './Outline.svelte';
   import { t } from './messages.ts';
 
   interface Props {
-    entry: Entry;
+    entry: OpenKey;
     /** Takes the focus when it becomes true. */
     isAsked: boolean;
     onDo: (command: Command) => void;
@@ -36,6 +37,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the arrow keys move between its entries) -->
 <section class="panel" tabindex="-1" aria-label={t('panel')} data-testid="side-panel" {onkeydown} {@attach takeFocus}>
   {#if !entry.binary && languageOf(entry.contentType) === 'markdown'}<Outline text={entry.text} {onDo} />{/if}
+  {#key JSON.stringify([entry.bucket, entry.key])}<LinksHere name={{ bucket: entry.bucket, key: entry.key }} />{/key}
 </section>
 
 <style>

@@ -1,14 +1,19 @@
+<script lang="ts" module>
+  import { chunk } from '../../ui/lazy-import.ts';
+
+  const sidePanel = chunk(() => import('./SidePanel.svelte'));
+</script>
+
 <script lang="ts">
   /** Lays out the value of the open key and, if it is switched on, the side panel. */
   import type { Command } from '@codemirror/view';
   import type { Snippet } from 'svelte';
   import Later from '../../ui/Lazy.svelte';
-  import { sidePanel } from '../editor/chunks.ts';
-  import type { Entry } from '../editor/entry.svelte.ts';
-  import { getPanes } from '../editor/panes.svelte.ts';
+  import type { OpenKey } from './open-key.ts';
+  import { getPanes } from '../../context/panes.svelte.ts';
 
   interface Props {
-    entry: Entry;
+    entry: OpenKey;
     /** Runs a command in the text editor. */
     onDo?: (command: Command) => void;
     children: Snippet;

@@ -30,6 +30,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'features/editor/typed-ahead.ts': [],
   'features/editor/forms/Checklist': ['Checklist'],
   'features/notes/': ['Note'],
+  'features/tags/': ['Note'],
   'features/outline/': [],
   'features/folders/': ['Notes & lists'],
   'features/table/': ['Table'],

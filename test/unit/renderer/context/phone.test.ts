@@ -9,7 +9,12 @@ import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts'
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
 
 test('PH-2 a phone is offered only the screens and commands it may use', () => {
-  assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), ['keys', 'merge', 'conflicts']);
+  assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), [
+    'keys',
+    'tags',
+    'merge',
+    'conflicts',
+  ]);
   const app = {
     actions: {
       available: [
@@ -27,6 +32,7 @@ test('PH-2 a phone is offered only the screens and commands it may use', () => {
     [
       'bucket:notes',
       'keys',
+      'tags',
       'conflicts',
       'history',
       'new-key',

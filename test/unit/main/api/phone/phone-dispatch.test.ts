@@ -63,6 +63,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'getBucket',
     'history',
     'keys',
+    'links',
     'madeFolders',
     'members',
     'mergeItself',
@@ -81,6 +82,8 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'search',
     'status',
     'summaries',
+    'tagged',
+    'tags',
     'titles',
   ]);
 });
