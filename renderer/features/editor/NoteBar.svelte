@@ -27,6 +27,8 @@
     type SpanKind,
   } from '../notes/commands.ts';
   import { chosenFiles } from '../notes/attaching.ts';
+  import { atCursor } from '../notes/table-focus.ts';
+  import { notify } from '../../ui/notices.ts';
   import PhotoButton from '../files/PhotoButton.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
@@ -83,7 +85,20 @@
   }
 
   function take(files: readonly File[]): void {
-    onDo((view) => (view.dispatch({ effects: chosenFiles.of(files) }), true));
+    inline((view) => (view.dispatch({ effects: chosenFiles.of(files) }), true));
+  }
+
+  const inline = (command: Command): void => onDo(atCursor(command));
+
+  function block(command: Command): void {
+    if (note.formats.isInCell) notify('info', t('notInCell'));
+    inline(command);
+  }
+
+  function onheading({ currentTarget }: Event & { readonly currentTarget: HTMLSelectElement }): void {
+    block(setLines(currentTarget.value as LineKind));
+    // The command may have changed nothing.
+    currentTarget.value = heading;
   }
 
   /** Keeps the focus in the text when a button is clicked. */
@@ -113,23 +128,23 @@
         disabled={readOnly}
         aria-label={t('lineStyle')}
         data-testid="note-heading"
-        onchange={(event) => onDo(setLines(event.currentTarget.value as LineKind))}
+        onchange={onheading}
       >
         {#each lines as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
       </select>
       {#each spans as [kind, Icon, tool] (kind)}
-        {@render button(kind, Icon, tool, () => onDo(toggleSpan(kind)), chosen.has(kind))}
+        {@render button(kind, Icon, tool, () => inline(toggleSpan(kind)), chosen.has(kind))}
       {/each}
       <span class="gap"></span>
       {#each blocks as [kind, Icon, tool] (kind)}
-        {@render button(kind, Icon, tool, () => onDo(setLines(kind)), line === kind)}
+        {@render button(kind, Icon, tool, () => block(setLines(kind)), line === kind)}
       {/each}
       <span class="gap"></span>
-      {@render button('link', Link, { label: t('link'), key: 'K', shift: true }, () => onDo(insertLink))}
-      {@render button('table', Table2, { label: t('table') }, () => onDo(insertTable))}
+      {@render button('link', Link, { label: t('link'), key: 'K', shift: true }, () => inline(insertLink))}
+      {@render button('table', Table2, { label: t('table') }, () => block(insertTable))}
       {@render button('file', ImagePlus, { label: t('attach') }, () => chooser?.click())}
       <input bind:this={chooser} type="file" multiple hidden {onchange} />
-      {@render button('lines-of-code', SquareCode, { label: t('codeBlock') }, () => onDo(insertCode))}
+      {@render button('lines-of-code', SquareCode, { label: t('codeBlock') }, () => block(insertCode))}
     </div>
   {:else}
     <p>{t('sourceShown')}</p>

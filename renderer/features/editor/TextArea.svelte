@@ -124,6 +124,7 @@
       others = othersTyping((at) => (live.cursor = at === null ? null : storedOffset(entry.text, at)));
       editor = new Editor({
         parent,
+        id: () => JSON.stringify([entry.bucket, entry.key]),
         label: t('textOf', { key: visible(entry.key) }),
         onEdit: (changes, typing) => {
           onTyped?.();

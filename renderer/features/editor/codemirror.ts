@@ -38,7 +38,9 @@ import { apply, type Changes, type Splice } from '../../../main/shared/merge/cha
 import { shownOffset, shownSplices, toStored, toShown, type KnownEdit } from '../text/line-endings.ts';
 import FindBar from './FindBar.svelte';
 import { firstMatchOf, TextFind } from './text-find.svelte.ts';
+import { keepScrolled, TextPosition } from './text-position.ts';
 import { markdownSupport } from '../notes/editor-syntax.ts';
+import { focusSelection, isTableFocused } from '../notes/table-focus.ts';
 import { t } from './messages.ts';
 
 /** The text after an undo or redo, and the offset of the change. */
@@ -49,6 +51,8 @@ export interface UndoResult {
 
 export interface TextEditorOptions {
   readonly parent: HTMLElement;
+  /** Identifies the text, so that its scroll position and selection are restored when it is opened again. */
+  readonly id: () => string;
   readonly label: string;
   /** `typing` is true if the edit continues where the previous one ended. */
   readonly onEdit: (changes: Changes, typing: boolean) => void;
@@ -79,6 +83,7 @@ const PARSING_MS_MAX = 500;
  */
 export class TextEditor {
   readonly #view: EditorView;
+  readonly #position: TextPosition;
   readonly #language = new Compartment();
   readonly #readOnly = new Compartment();
   readonly #find = new TextFind((target, find) => {
@@ -93,6 +98,7 @@ export class TextEditor {
   #cachedText: { readonly doc: Text; readonly text: string } | undefined;
 
   constructor(options: TextEditorOptions) {
+    this.#position = new TextPosition(options.id);
     this.#view = new EditorView({
       parent: options.parent,
       state: EditorState.create({
@@ -106,6 +112,8 @@ export class TextEditor {
     if (next.language !== this.#shown.language || next.page !== this.#shown.page) {
       // A pending completion would access the extension that is being removed.
       closeCompletion(this.#view);
+      // The source view has no cells to keep the focus.
+      if (isTableFocused(this.#view)) this.#view.focus();
       this.#view.dispatch({
         effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
       });
@@ -116,18 +124,22 @@ export class TextEditor {
     }
     const before = this.#shown.text;
     this.#shown = next;
-    if (next.text === before) return;
+    if (next.text !== before) this.#setText(next.text, edit);
+    // Parse the visible text now, or a busy computer briefly shows raw Markdown.
+    if (before === '' && next.text !== '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
+    this.#position.restore(this.#view);
+  }
+
+  #setText(text: string, edit: KnownEdit | undefined): void {
     const { state } = this.#view;
-    const changes = state.changes([...shownSplices(this.#text(), toShown(next.text), edit)]);
+    const changes = state.changes([...shownSplices(this.#text(), toShown(text), edit)]);
     this.#reportsEdits = false;
     this.#view.dispatch({ changes, selection: mapSelection(state, changes) });
     this.#reportsEdits = true;
-    // Parse the visible text now, or a busy computer briefly shows raw Markdown.
-    if (before === '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
   }
 
   focus(): void {
-    this.#view.focus();
+    focusSelection(this.#view);
   }
 
   /** Appends text as if the user had typed it. */
@@ -143,29 +155,25 @@ export class TextEditor {
   /** Runs a toolbar command at the cursor. */
   run(command: Command): void {
     command(this.#view);
-    this.#view.focus();
+    focusSelection(this.#view);
   }
 
   /** Selects and scrolls to the first search word that occurs in the text. */
   reveal(words: string): void {
     const place = firstMatchOf(this.#view.state, words);
     if (place === undefined) return;
-    this.#view.dispatch({
-      selection: { anchor: place.from, head: place.to },
-      effects: EditorView.scrollIntoView(place.from, { y: 'center' }),
-    });
-    keepInView(this.#view);
+    const effects = EditorView.scrollIntoView(place.from, { y: 'center' });
+    this.#view.dispatch({ selection: { anchor: place.from, head: place.to }, effects });
+    keepScrolled(this.#view, effects);
   }
 
   /** Scrolls to a `heading` or `^block`. @returns false if the note has none of that name. */
   revealSection(fragment: string): boolean {
     const place = sectionOf(this.#text(), fragment);
     if (place === undefined) return false;
-    this.#view.dispatch({
-      selection: { anchor: this.#view.state.doc.lineAt(place.from).to },
-      effects: EditorView.scrollIntoView(place.from, { y: 'start' }),
-    });
-    keepInView(this.#view, 'start');
+    const effects = EditorView.scrollIntoView(place.from, { y: 'start' });
+    this.#view.dispatch({ selection: { anchor: this.#view.state.doc.lineAt(place.from).to }, effects });
+    keepScrolled(this.#view, effects);
     return true;
   }
 
@@ -182,7 +190,7 @@ export class TextEditor {
   goTo(at: number): void {
     const anchor = Math.min(shownOffset(this.#shown.text, at), this.#view.state.doc.length);
     this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
-    this.#view.focus();
+    focusSelection(this.#view);
   }
 
   destroy(): void {
@@ -239,6 +247,7 @@ export class TextEditor {
       theme,
       errorMark,
       remoteTyping,
+      this.#position.extension,
       this.#find.extension,
       EditorView.contentAttributes.of({ 'aria-label': label, 'data-testid': 'editor-text', tabindex: '0' }),
       EditorView.updateListener.of((update) => {
@@ -257,22 +266,6 @@ export class TextEditor {
       ]),
     ];
   }
-}
-
-/** Keeps the selection in place until the user interacts. Pictures above it load late and would push it out of view. */
-function keepInView(view: EditorView, y: 'center' | 'start' = 'center'): void {
-  const end = new AbortController();
-  const options = { capture: true, passive: true, signal: end.signal };
-  const placeOf = ({ doc, selection: { main } }: EditorState): number =>
-    y === 'start' ? doc.lineAt(main.from).from : main.from;
-  // A picture's height is known only after layout.
-  const again = (): void =>
-    void requestAnimationFrame(() => {
-      if (!end.signal.aborted) view.dispatch({ effects: EditorView.scrollIntoView(placeOf(view.state), { y }) });
-    });
-  view.dom.addEventListener('load', again, options);
-  for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown'])
-    view.dom.addEventListener(type, () => end.abort(), options);
 }
 
 /** Maps the selection through remote changes. A cursor stays in its line when a line is inserted directly above. */

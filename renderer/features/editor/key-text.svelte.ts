@@ -8,6 +8,8 @@ import { mergeValue, mergeText, type Sides } from '../text/merge-text.ts';
 import type { Draft, InvalidInput } from './drafts.ts';
 import { splitBom } from './was-saved.ts';
 
+export type Authored = Pick<Sibling, 'writtenBy' | 'origin'>;
+
 /** The other windows that have the key open, as far as they affect saving. */
 export interface Collaborators {
   /** Whether another window has the right to save first, because it edits the same line or joins siblings. */
@@ -18,7 +20,7 @@ export interface Collaborators {
    * Merges a remote version into the local edits. Two edits of one line are merged as both screens showed them, if
    * both were published. Returns `undefined` for a conflict.
    */
-  merge(version: Pick<Sibling, 'writtenBy' | 'origin'>, sides: Sides): string | undefined;
+  merge(version: Authored, sides: Sides): string | undefined;
   /** Joins siblings that windows saved at the same time. Returns `undefined` if this window cannot or need not. */
   join(read: ReadResult): Sibling | undefined;
   /** Whether another window is about to join these siblings. The key is refreshed if that does not happen. */

@@ -11,9 +11,9 @@ import { joinSaves, type JoinedSaves } from '../text/crossed-saves.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../text/form-marks.ts';
 import type { KnownEdit } from '../text/line-endings.ts';
 import { marksOf, type Mark } from '../text/marks.ts';
-import { needsTurns, interleave, remoteSplices } from '../text/interleave.ts';
+import { needsTurns, interleave, remoteSplices, type Typed } from '../text/interleave.ts';
 import { mergeText, type Sides } from '../text/merge-text.ts';
-import { Published } from '../text/published.ts';
+import { Published, type PublishedSave } from '../text/published.ts';
 import { ALL_KEYS, TypingChannel, type TypingPorts } from '../text/typing-channel.svelte.ts';
 import {
   goesFirst,
@@ -27,7 +27,7 @@ import {
   type Typist,
 } from '../text/unsaved.ts';
 import type { Entry } from './entry.svelte.ts';
-import type { Collaborators } from './key-text.svelte.ts';
+import type { Authored, Collaborators } from './key-text.svelte.ts';
 
 /** How long to wait for another window to join siblings. It saves at once, unless it hangs or is an older release. */
 const JOIN_WAIT_MS = 5_000;
@@ -133,10 +133,10 @@ export class LiveTyping implements Collaborators {
     );
   }
 
-  merge({ writtenBy, origin }: Pick<Sibling, 'writtenBy' | 'origin'>, sides: Sides): string | undefined {
+  merge(version: Authored, sides: Sides): string | undefined {
     const { common, mine, theirs } = sides;
     this.#stopWaiting();
-    const remote = this.#isUnseen ? undefined : this.#seenEdits(writtenBy, origin === 'merged', sides);
+    const remote = this.#isUnseen ? undefined : this.#seenEdits(version, sides);
     if (remote === undefined) return mergeText(sides);
     const typed = { ...remote, own: typedSplices(common, mine, this.cursor) };
     if (theirs !== common) this.remoteEdit = { before: mine, splices: remoteSplices(typed) };
@@ -183,20 +183,11 @@ export class LiveTyping implements Collaborators {
   }
 
   /** The edits from `common` to `theirs`, or `undefined` if this window did not see them being typed. */
-  #seenEdits(
-    member: string,
-    isMerged: boolean,
-    { common, theirs }: Sides,
-  ): { readonly others: readonly TypedSplice[]; readonly isFirst: boolean } | undefined {
+  #seenEdits(version: Authored, { common, theirs }: Sides): Omit<Typed, 'own'> | undefined {
     const author = this.#saved[0]?.by ?? null;
     if (theirs === this.#joined?.text)
       return { others: this.#joined.splices ?? typedSplices(common, theirs), isFirst: author !== this.#self.member };
-    // A member merges saves of different lines. No window has published that result, only its parts.
-    if (isMerged)
-      return this.#published.hasEditsOf(this.#saved, this.#channel.window)
-        ? { others: typedSplices(common, theirs), isFirst: author !== this.#self.member }
-        : undefined;
-    const save = this.#published.find(theirs, member, this.#saved);
+    const save = this.#findSave(version, theirs);
     return (
       save && {
         others: save.splices.get(fingerprint(common)) ?? typedSplices(common, theirs),
@@ -205,9 +196,16 @@ export class LiveTyping implements Collaborators {
     );
   }
 
+  #findSave({ writtenBy, origin }: Authored, text: string): PublishedSave | undefined {
+    if (origin === undefined) return this.#published.find(text, writtenBy, this.#saved);
+    // A member merges saves of different lines. Windows have published the parts of that result, but not the whole.
+    const isSeen = origin === 'merged' && this.#published.hasEditsOf(this.#saved, this.#channel.window);
+    return isSeen ? { member: '', window: '', splices: new Map() } : undefined;
+  }
+
   #joinSaves(read: ReadResult): JoinedSaves | undefined {
     if (this.#isUnseen || this.#entry.inConflict) return undefined;
-    return joinSaves(read, this.#entry.savedText, (text, member) => this.#published.find(text, member, this.#saved));
+    return joinSaves(read, this.#entry.savedText, (version, text) => this.#findSave(version, text));
   }
 
   /** Only one window may join siblings, or its saves would cross again: the highest id among the writers still here. */

@@ -102,6 +102,7 @@ export default {
     close: 'Schließen',
     closeHint: 'Schließen (Esc)',
 
+    notInCell: 'Eine Tabellenzelle nimmt nur Text, Links und Bilder auf.',
     formatBar: 'Format',
     lineStyle: 'Text oder Überschrift',
     bodyText: 'Text',

@@ -99,6 +99,7 @@ export const t = translator('editor', {
   close: 'Close',
   closeHint: 'Close (Esc)',
 
+  notInCell: 'A table cell holds text, links and pictures only.',
   formatBar: 'Format',
   lineStyle: 'Text or heading',
   bodyText: 'Text',

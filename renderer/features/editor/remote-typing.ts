@@ -6,7 +6,7 @@ import { StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet } from '@codemirror/view';
 import { hueOf } from '../../ui/hue.ts';
 import { setRemoteMarks, type DrawnMark } from '../notes/remote-marks.ts';
-import { placeInTable } from '../notes/tables.ts';
+import { isTableFocused } from '../notes/table-focus.ts';
 import { toShown } from '../text/line-endings.ts';
 
 export interface RemoteTyping {
@@ -23,7 +23,7 @@ export function othersTyping(onCursor: (at: number | null) => void): RemoteTypin
   });
   const cursor = EditorView.updateListener.of(({ view, state, docChanged, selectionSet, focusChanged }) => {
     if (docChanged || selectionSet || focusChanged)
-      onCursor(view.hasFocus ? state.selection.main.head : placeInTable(view));
+      onCursor(view.hasFocus || (document.hasFocus() && isTableFocused(view)) ? state.selection.main.head : null);
   });
   return {
     extension: [held, remoteMarks, cursor, theme],

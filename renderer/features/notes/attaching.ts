@@ -4,6 +4,8 @@
 import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { visible } from '../../../main/shared/visible.ts';
+import { toWritten } from '../text/table-text.ts';
+import { isInCell } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
 import { t } from './messages.ts';
 
@@ -60,10 +62,11 @@ export interface Attach {
 }
 
 export function attaching(attach: Attach): Extension {
-  const take = (view: EditorView, files: readonly File[], at: number): void => {
+  const take = (view: EditorView, files: readonly File[], wanted: number): void => {
+    const at = outsideTable(view.state, wanted);
     const lines = linesFor(view.state, at, files.length);
     if (lines === null) return files.forEach((file) => void putFile(view, file, at, attach));
-    const isWriting = view.state.selection.main.head === at;
+    const isWriting = view.state.selection.main.head === wanted;
     view.dispatch({
       changes: { from: at, insert: lines.insert },
       ...(isWriting && { selection: { anchor: at + lines.insert.length } }),
@@ -101,15 +104,28 @@ export function attaching(attach: Attach): Extension {
         if (files.length === 0 || view.state.readOnly) return false;
         event.preventDefault();
         event.stopPropagation();
-        take(view, files, view.posAtCoords({ x: event.clientX, y: event.clientY }) ?? view.state.doc.length);
+        // A table has already moved the cursor into the target cell.
+        const isCell = event.target instanceof Element && event.target.closest('.note-frame :is(td, th)') !== null;
+        const at = isCell ? view.state.selection.main.head : view.posAtCoords({ x: event.clientX, y: event.clientY });
+        take(view, files, at ?? view.state.doc.length);
         return true;
       },
     }),
   ];
 }
 
+/** Moves a position that is in a table but in none of its cells to the table's end. */
+function outsideTable(state: EditorState, at: number): number {
+  const isRow = (number: number): boolean =>
+    number <= state.doc.lines && lineSyntaxOf(state, state.doc.line(number)).block === 'table';
+  let { number } = state.doc.lineAt(at);
+  if (!isRow(number) || isInCell(state, { from: at, to: at })) return at;
+  while (isRow(number + 1)) number += 1;
+  return state.doc.line(number).to;
+}
+
 /**
- * At the end of a paragraph, each file gets its own line and the cursor moves below them. Elsewhere this returns
+ * At the end of a paragraph or a table, each file gets its own line and the cursor moves below them. Elsewhere this returns
  * `null`, and files are inserted inline.
  */
 function linesFor(
@@ -119,6 +135,7 @@ function linesFor(
 ): { readonly insert: string; readonly first: number } | null {
   const line = state.doc.lineAt(at);
   const { lead, block } = lineSyntaxOf(state, line);
+  if (block === 'table' && !isInCell(state, { from: at, to: at })) return { insert: '\n'.repeat(2 + files), first: 2 };
   if (at !== line.to || lead.length > 0 || block !== 'text') return null;
   const isBelowTable = line.number > 1 && lineSyntaxOf(state, state.doc.line(line.number - 1)).block === 'table';
   const before = line.text.trim() === '' && !isBelowTable ? '' : '\n';
@@ -135,14 +152,8 @@ export async function putFile(view: EditorView, file: File, at: number, attach: 
     .field(waiting, false)
     ?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
   // The source view has no placeholders, so it inserts at the cursor.
-  const from = place ?? state.selection.main.head;
-  const line = state.doc.lineAt(from);
-  const insert =
-    markdown === null
-      ? ''
-      : from > line.from && !/\s$/.test(state.sliceDoc(line.from, from))
-        ? ` ${markdown}`
-        : markdown;
+  const from = outsideTable(state, place ?? state.selection.main.head);
+  const insert = markdown === null ? '' : separated(state, from, markdown);
   const isLeft = !view.dom.isConnected;
   // A conflict may have made the editor read-only meanwhile, so an edit here would not be saved.
   const isLate = isLeft || state.readOnly;
@@ -156,4 +167,13 @@ export async function putFile(view: EditorView, file: File, at: number, attach: 
       userEvent: 'input.paste',
     });
   if (isLate && insert !== '') attach.putLate({ text: state.doc.toString(), at: from }, insert);
+}
+
+/** Adds the space or blank line that a link needs at `at`, and escapes it for a table's cell. */
+function separated(state: EditorState, at: number, markdown: string): string {
+  const line = state.doc.lineAt(at);
+  const before = at > line.from && !/\s$/.test(state.sliceDoc(line.from, at)) ? ' ' : '';
+  if (lineSyntaxOf(state, line).block !== 'table') return before + markdown;
+  if (!isInCell(state, { from: at, to: at })) return `\n\n${markdown}`;
+  return before + toWritten(markdown) + (state.sliceDoc(at, at + 1) === '|' ? ' ' : '');
 }

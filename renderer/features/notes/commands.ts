@@ -11,7 +11,7 @@ import {
 import type { SyntaxNode } from '@lezer/common';
 import { separatorsForText, type Separators } from './blank-lines.ts';
 import { lineSyntaxOf, type LineSyntax } from './line-syntax.ts';
-import { newTable } from '../text/table-text.ts';
+import { cellsIn, isRuler, newTable } from '../text/table-text.ts';
 
 export type SpanKind = 'strong' | 'emphasis' | 'gone' | 'code';
 export type LineKind = 'text' | 'h1' | 'h2' | 'h3' | 'bullet' | 'number' | 'tick' | 'quote';
@@ -26,6 +26,8 @@ const SPANS: Readonly<Record<SpanKind, { readonly mark: string; readonly node: s
 export interface Formats {
   readonly spans: ReadonlySet<SpanKind>;
   readonly line: LineKind;
+  /** A cell can hold inline formats only. */
+  readonly isInCell: boolean;
 }
 
 /** The formats at the cursor, which the toolbar shows as active. */
@@ -35,13 +37,36 @@ export function formatsAt(state: EditorState): Formats {
   return {
     spans: new Set(kinds.filter((kind) => spanAround(state, main, kind) !== null)),
     line: kindOf(lineSyntaxOf(state, state.doc.lineAt(main.head))),
+    isInCell: isInCell(state, main),
   };
+}
+
+/** Whether a range lies within one cell of a table. */
+export function isInCell(state: EditorState, { from, to }: { readonly from: number; readonly to: number }): boolean {
+  const line = state.doc.lineAt(from);
+  return cellsOf(state, line)?.some((cell) => cell.from <= from && to <= cell.to) === true;
+}
+
+/** Returns `undefined` if the line is not part of a table. The delimiter row has no cells. */
+function cellsOf(
+  state: EditorState,
+  line: Line,
+): readonly { readonly from: number; readonly to: number }[] | undefined {
+  const { block, textFrom } = lineSyntaxOf(state, line);
+  if (block !== 'table') return undefined;
+  const text = state.sliceDoc(textFrom, line.to);
+  return isRuler(text) ? [] : cellsIn(text, textFrom);
+}
+
+function isInTable(state: EditorState, at: number): boolean {
+  return cellsOf(state, state.doc.lineAt(at)) !== undefined;
 }
 
 /** Toggles an inline format on the selection, or on the word at the cursor. */
 export function toggleSpan(kind: SpanKind): StateCommand {
   return ({ state, dispatch }) => {
-    if (state.readOnly) return false;
+    const { main } = state.selection;
+    if (state.readOnly || (main.empty && isInTable(state, main.head) && !isInCell(state, main))) return false;
     const { mark } = SPANS[kind];
     const spec = state.changeByRange((range) => {
       const around = spanAround(state, range, kind);
@@ -89,31 +114,36 @@ function spanAround(state: EditorState, { from, to }: SelectionRange, kind: Span
 }
 
 /**
- * The ranges of a selection that can be formatted: the text of each line, without its prefix and surrounding
- * whitespace.
+ * The ranges of a selection that can be formatted: the text of each line or table cell, without its prefix and
+ * surrounding whitespace.
  */
 function piecesOf(
   state: EditorState,
   { from, to }: { readonly from: number; readonly to: number },
 ): readonly { readonly from: number; readonly to: number }[] {
-  return linesIn(state, from, to).flatMap((line) => {
-    const start = Math.max(from, lineSyntaxOf(state, line).textFrom);
-    const text = state.sliceDoc(start, Math.max(start, Math.min(to, line.to)));
+  const parts = linesIn(state, from, to).flatMap(
+    (line) => cellsOf(state, line) ?? [{ from: lineSyntaxOf(state, line).textFrom, to: line.to }],
+  );
+  return parts.flatMap((part) => {
+    const start = Math.max(from, part.from);
+    const text = state.sliceDoc(start, Math.max(start, Math.min(to, part.to)));
     const words = text.trim();
     const first = start + text.indexOf(words);
     return words === '' ? [] : [{ from: first, to: first + words.length }];
   });
 }
 
-/** Converts the selected lines to `kind`, or to plain text if they all have that kind already. */
+/** Converts the selected lines to `kind`, or to plain text if they all have that kind already. Tables stay as they are. */
 export function setLines(kind: LineKind): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false;
     const { from, to } = state.selection.main;
     const lines = linesIn(state, from, to).map((line) => ({ line, look: lineSyntaxOf(state, line) }));
     const written = lines.filter(
-      ({ line, look }) => lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== '',
+      ({ line, look }) =>
+        look.block !== 'table' && (lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== ''),
     );
+    if (written.length === 0 && isInTable(state, from)) return false;
     const next = written.every(({ look }) => kindOf(look) === kind) ? 'text' : kind;
     const changes = written.map(({ line, look }, index) => ({
       from: markFrom(state, line, look),
@@ -218,7 +248,7 @@ export const insertLink: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false;
   const { from, to } = state.selection.main;
   const words = state.sliceDoc(from, to);
-  if (words.includes('\n')) return false;
+  if (words.includes('\n') || (isInTable(state, from) && !isInCell(state, { from, to }))) return false;
   const insert = words === '' ? '[[' : `[${words}]()`;
   dispatch(
     state.update({
@@ -233,8 +263,9 @@ export const insertLink: StateCommand = ({ state, dispatch }) => {
 
 /** Wraps the selected lines in a code fence. */
 export const insertCode: StateCommand = ({ state, dispatch }) => {
-  if (state.readOnly) return false;
-  const [first, last] = [state.doc.lineAt(state.selection.main.from), state.doc.lineAt(state.selection.main.to)];
+  const { from, to } = state.selection.main;
+  if (state.readOnly || isInTable(state, from) || isInTable(state, to)) return false;
+  const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)];
   const text = state.sliceDoc(first.from, last.to);
   const fence = '`'.repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([run]) => run.length + 1)));
   const opening = `${fence}${state.lineBreak}`;
@@ -254,7 +285,7 @@ export const insertCode: StateCommand = ({ state, dispatch }) => {
 
 /** Inserts an empty table with three columns, a header and two rows below the current line. */
 export const insertTable: StateCommand = ({ state, dispatch }) => {
-  if (state.readOnly) return false;
+  if (state.readOnly || isInTable(state, state.selection.main.head)) return false;
   const line = state.doc.lineAt(state.selection.main.head);
   const isEmpty = line.text.trim() === '';
   const before =

@@ -3,6 +3,7 @@
  * user types, so moving the cursor never changes the text.
  */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
+import { runShortcut } from './table-cell.ts';
 import { t } from './messages.ts';
 
 export class LineBeside {
@@ -44,11 +45,11 @@ export class LineBeside {
       if (event.isComposing) return;
       const isBack = back.includes(event.key);
       if (isBack) goBack();
-      if (
-        !isBack &&
-        !(event.key === 'Escape' || event.ctrlKey || event.metaKey ? runScopeHandlers(view, event, 'editor') : false)
-      )
-        return;
+      const isDone =
+        isBack ||
+        (event.key === 'Escape' && runScopeHandlers(view, event, 'editor')) ||
+        ((event.ctrlKey || event.metaKey) && runShortcut(view, event));
+      if (!isDone) return;
       event.preventDefault();
       event.stopPropagation();
     });

@@ -5,7 +5,7 @@ const NAME = 'ringleaf.notes-as';
 
 export class NoteView {
   #isPage = $state(localStorage.getItem(NAME) !== 'source');
-  formats = $state.raw<Formats>({ spans: new Set(), line: 'text' });
+  formats = $state.raw<Formats>({ spans: new Set(), line: 'text', isInCell: false });
 
   /** True for the formatted view, false for the Markdown source. */
   get isPage(): boolean {

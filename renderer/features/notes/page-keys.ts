@@ -242,6 +242,14 @@ const readFirst = Prec.highest(
   }),
 );
 
+/** The shortcuts that also work in a table's cell. */
+export const spanKeys: readonly { readonly key: string; readonly run: StateCommand }[] = [
+  { key: 'Mod-b', run: toggleSpan('strong') },
+  { key: 'Mod-i', run: toggleSpan('emphasis') },
+  { key: 'Mod-Shift-x', run: toggleSpan('gone') },
+  { key: 'Mod-Shift-k', run: insertLink },
+];
+
 const bindings: readonly KeyBinding[] = [
   { key: 'Enter', run: endBlock },
   { key: 'Enter', run: ENTER },
@@ -253,10 +261,7 @@ const bindings: readonly KeyBinding[] = [
   { key: 'Tab', run: tab },
   { key: 'ArrowLeft', run: left },
   { key: 'Home', run: home },
-  { key: 'Mod-b', run: toggleSpan('strong'), preventDefault: true },
-  { key: 'Mod-i', run: toggleSpan('emphasis'), preventDefault: true },
-  { key: 'Mod-Shift-x', run: toggleSpan('gone'), preventDefault: true },
-  { key: 'Mod-Shift-k', run: insertLink, preventDefault: true },
+  ...spanKeys.map((binding) => ({ ...binding, preventDefault: true })),
   { key: 'Mod-Alt-0', run: setLines('text') },
   { key: 'Mod-Alt-1', run: setLines('h1') },
   { key: 'Mod-Alt-2', run: setLines('h2') },

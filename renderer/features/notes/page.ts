@@ -14,6 +14,7 @@ import { pageKeys } from './page-keys.ts';
 import { pageTheme } from './page-theme.ts';
 import { pasting } from './pasting.ts';
 import { targetsIn } from '../../../main/shared/links/relink.ts';
+import { CELL_SCOPE } from './table-cell.ts';
 import { tables } from './tables.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { linkAt, pictureBeside } from './editor-syntax.ts';
@@ -38,7 +39,7 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
     tables({ link, picture }),
     pageKeys,
     EditorView.perLineTextDirection.of(true),
-    Prec.high(keymap.of([{ key: 'Alt-Enter', run: openLink(onFollow) }])),
+    Prec.high(keymap.of([{ key: 'Alt-Enter', run: openLink(onFollow), scope: `editor ${CELL_SCOPE}` }])),
     pageTheme,
     marks(picture),
     attaching(attach),

@@ -5,6 +5,8 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
+import { toWritten } from '../text/table-text.ts';
+import { isInCell } from './commands.ts';
 import { fromHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
@@ -39,34 +41,48 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const isCode = lineSyntaxOf(state, line).block === 'code';
       // Code editors add HTML with syntax colours; use their plain text.
       const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
-      if (state.readOnly || isCode || html === '' || isText || html.replaceAll(PICTURES, '').length > HTML_CHARS_MAX)
-        return false;
-      const pasted = fromHtml(html, data?.getData('text/rtf'));
+      const isHtml = !isCode && !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;
+      const isCell = isInCell(state, state.selection.main);
+      if (state.readOnly || !(isHtml || isCell)) return false;
+      const converted = isHtml ? fromHtml(html, data?.getData('text/rtf')) : null;
+      // A spreadsheet copies even one cell as a table, which a cell cannot hold.
+      const pasted = isCell && converted?.markdown.startsWith('|') !== false ? plain(data) : converted;
       if (pasted === null) return false;
       event.preventDefault();
       const { from, to } = state.selection.main;
       const last = state.doc.lineAt(to);
       const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
-      const [text, behind] = separateBlocks(pasted.markdown, {
-        before: state.sliceDoc(line.from, from),
-        behind: state.sliceDoc(to, last.to),
-        next,
-      });
+      const written = (markdown: string): string => (isCell ? toWritten(markdown) : markdown);
+      const markdown = written(pasted.markdown);
+      const [text, behind] = isCell
+        ? [markdown, '']
+        : separateBlocks(markdown, {
+            before: state.sliceDoc(line.from, from),
+            behind: state.sliceDoc(to, last.to),
+            next,
+          });
       view.dispatch({
         changes: { from, to, insert: text + behind },
         selection: { anchor: from + text.length },
         userEvent: 'input.paste',
         scrollIntoView: true,
       });
-      const start = from + text.length - pasted.markdown.length;
+      const start = from + text.length - markdown.length;
       // The generic name `image` gets a generated title on upload.
-      for (const { at, type, bytes } of pasted.pictures)
-        void putFile(view, new File([bytes], `image.${type.slice('image/'.length)}`, { type }), start + at, attach);
+      for (const { at, type, bytes } of pasted.pictures) {
+        const file = new File([bytes], `image.${type.slice('image/'.length)}`, { type });
+        void putFile(view, file, start + written(pasted.markdown.slice(0, at)).length, attach);
+      }
       const words = skippedPicturesText(pasted);
       if (words !== '') tell(words);
       return true;
     },
   });
+
+/** The clipboard's plain text, without the line break that ends a copied line or cell. */
+function plain(data: DataTransfer | null): Pasted {
+  return { markdown: data?.getData('text/plain').replace(/\r?\n$/, '') ?? '', pictures: [], linked: 0, missing: 0 };
+}
 
 /** The notice about pictures that were not pasted with their text; empty if there are none. */
 export function skippedPicturesText({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {

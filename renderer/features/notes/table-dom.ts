@@ -1,34 +1,53 @@
-/** The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. */
+/**
+ * The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. The editor's
+ * selection follows the focused cell's, so that commands, pastes and uploads apply to that cell.
+ */
+import { completionStatus } from '@codemirror/autocomplete';
+import { Annotation, EditorSelection, type SelectionRange } from '@codemirror/state';
 import { syntaxTree } from '@codemirror/language';
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
-import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
+import { apply, changesOf, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/clipboard-cells.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
-import { colorOf } from '../../ui/hue.ts';
+import {
+  element,
+  runShortcut,
+  fieldIn,
+  markCell,
+  newCell,
+  placeOf,
+  rebuildAround,
+  selectionIn,
+  showText,
+} from './table-cell.ts';
+import { placeAfter, type Place } from '../text/table-match.ts';
 import { inlinePiecesOf } from './pieces.ts';
 import { remoteTextWithin, type DrawnMark } from './remote-marks.ts';
 import {
   addColumn,
   addRow,
   cellAt,
+  cellOffset,
+  readTable,
   toRead,
   removeColumn,
   removeRow,
-  rowAfter,
   setCell,
   withCells,
+  writtenOffset,
   type Table,
 } from '../text/table-text.ts';
 import { t } from './messages.ts';
 
 const drawnWith = new WeakMap<Element, Definitions>();
 
-interface Place {
-  readonly row: number;
-  readonly column: number;
-}
+/** Marks a transaction that a table widget dispatched. */
+export const fromCell = Annotation.define<true>();
+
+/** The keys that operate an open completion list. */
+const COMPLETION_KEYS: ReadonlySet<string> = new Set(['ArrowUp', 'ArrowDown', 'Enter', 'Escape']);
 
 const ACTIONS = [
   ['addRow', (table: Table, { row }: Place) => addRow(table, row), { row: 1, column: 0 }],
@@ -47,6 +66,8 @@ export class TableDom {
   #theirs: readonly DrawnMark[] = [];
   /** The user typed while `#table` was out of date, so the input still has to be applied. */
   #hasPendingInput = false;
+  /** True while an edit of this widget is being applied. */
+  #isEditing = false;
   /** The cell that last had the focus. */
   #at: Place = { row: 0, column: 0 };
   readonly #above: LineBeside;
@@ -61,13 +82,13 @@ export class TableDom {
     this.#above = new LineBeside(
       view,
       'above',
-      (words) => this.#writeBeside(-1, words),
+      (words) => this.writeBeside(-1, words),
       () => this.#goTo(this.#at),
     );
     this.#below = new LineBeside(
       view,
       'below',
-      (words) => this.#writeBeside(1, words),
+      (words) => this.writeBeside(1, words),
       () => this.#goTo(this.#at),
     );
     this.root.append(this.#above.field, scroller, this.#bar(), this.#below.field);
@@ -75,7 +96,15 @@ export class TableDom {
     this.#grid.addEventListener('beforeinput', (event) => this.#onBeforeInput(event));
     this.#grid.addEventListener('input', () => this.#onInput());
     this.#grid.addEventListener('paste', (event) => this.#onPaste(event));
-    this.#grid.addEventListener('focusin', (event) => (this.#at = placeOf(event.target) ?? this.#at));
+    this.#grid.addEventListener('dragover', (event) => {
+      if (!this.#isReadOnly) event.preventDefault();
+    });
+    this.#grid.addEventListener('drop', (event) => this.#onDrop(event));
+    this.#grid.addEventListener('focusin', (event) => {
+      this.#at = placeOf(event.target) ?? this.#at;
+      this.#syncSoon();
+    });
+    this.#grid.addEventListener('selectionchange', () => this.#syncSoon());
     this.#grid.addEventListener('mousedown', (event) => this.#onPress(event));
     this.show(table, view.state.readOnly);
   }
@@ -88,7 +117,9 @@ export class TableDom {
     this.#table = table;
     this.#isReadOnly = isReadOnly;
     if (this.#hasPendingInput) queueMicrotask(() => this.#onInput());
-    if (!isSameSize) this.#resize(before);
+    const isMoved = this.#isFocused && !(isSameSize && this.#isEditing);
+    if (isMoved) this.#follow(before, isSameSize);
+    else if (!isSameSize) this.#grid.replaceChildren(...this.#rows());
     this.#showCells();
   }
 
@@ -98,21 +129,21 @@ export class TableDom {
     }
   }
 
-  /** Rebuilds the rows while keeping the focus in the table. If it were lost, typed letters would trigger shortcuts. */
-  #resize(before: Table): void {
-    const { rows, aligns } = this.#table;
-    const isWriting = this.#grid.contains(document.activeElement);
-    const kept = isWriting && before.aligns.length === aligns.length ? this.#grid.rows[this.#at.row] : undefined;
-    const place = kept === undefined ? undefined : rowAfter(before, this.#table, this.#at.row);
-    if (kept === undefined || place === undefined) {
-      this.#grid.replaceChildren(...rows.map((_, row) => this.#row(row)));
-      if (isWriting) queueMicrotask(() => this.#goBack());
-      return;
+  /** Keeps the focused field in its row and column. If the focus were lost, typed letters would trigger shortcuts. */
+  #follow(before: Table, isSameSize: boolean): void {
+    const place = placeAfter(before, this.#table, this.#at);
+    const line = this.#grid.rows[this.#at.row];
+    const cell = line?.cells[this.#at.column];
+    this.#syncSoon();
+    if (place === undefined || line === undefined || cell === undefined) {
+      this.#grid.replaceChildren(...this.#rows());
+      return queueMicrotask(() => this.#goBack());
     }
-    for (const line of [...this.#grid.rows].filter((one) => one !== kept)) line.remove();
-    kept.before(...rows.slice(0, place).map((_, row) => this.#row(row)));
-    kept.after(...rows.slice(place + 1).map((_, row) => this.#row(place + 1 + row)));
-    this.#at = { row: place, column: this.#at.column };
+    if (isSameSize && place.row === this.#at.row && place.column === this.#at.column) return;
+    const rows = this.#rows();
+    rebuildAround(cell, [...(rows[place.row]?.children ?? [])], place.column);
+    rebuildAround(line, rows, place.row);
+    this.#at = place;
   }
 
   /** Restores the focus, unless an edit has already moved it to another cell. */
@@ -128,21 +159,70 @@ export class TableDom {
     field.setSelectionRange(select === 'end' ? length : 0, select === 'start' ? 0 : length);
   }
 
-  /** The cell that contains an offset into the table's text. */
-  placeAt(offset: number): Place {
-    const row = Math.max(
-      0,
-      this.#table.rows.findIndex(({ to }) => offset <= to),
+  /** Focuses the cell that contains a selection of the document. Returns false if it covers several cells. */
+  showSelection({ anchor, head }: SelectionRange): boolean {
+    const [from, to] = [cellOffset(this.#table, anchor - this.from), cellOffset(this.#table, head - this.from)];
+    const field = fieldIn(this.#grid.rows[to.row]?.cells[to.column]);
+    if (field === null || from.row !== to.row || from.column !== to.column) return false;
+    const text = cellAt(this.#table, to.row, to.column);
+    // A cursor past the text follows a space that was just typed.
+    if (to.offset <= text.length) field.value = text;
+    field.focus();
+    field.setSelectionRange(
+      Math.min(from.offset, to.offset),
+      Math.max(from.offset, to.offset),
+      head < anchor ? 'backward' : 'forward',
     );
-    const column = this.#table.rows[row]?.parts.findIndex(({ to }) => offset <= to) ?? 0;
-    return { row, column: Math.max(0, column) };
+    return true;
+  }
+
+  /** Selects the focused cell's selection in the document, and adds that cell to a short row. @returns false if no cell has the focus. */
+  takeSelection(): boolean {
+    const { row, column } = this.#at;
+    if (!this.#isFocused) return false;
+    if (this.#table.rows[row]?.parts[column] === undefined && !this.#isReadOnly)
+      this.#edit(setCell(this.#table, row, column, ''), 'input.table');
+    this.#sync();
+    return true;
+  }
+
+  /** The position of the cell that contains an offset into the table's text. */
+  rectAt(offset: number): DOMRect | null {
+    const { row, column } = cellOffset(this.#table, offset);
+    return this.#grid.rows[row]?.cells[column]?.getBoundingClientRect() ?? null;
+  }
+
+  /** CodeMirror forbids dispatching during an update, which can move the focus. */
+  #syncSoon(): void {
+    queueMicrotask(() => this.#sync());
+  }
+
+  #sync(): void {
+    if (this.#isFocused && this.#isCurrent) this.#select(this.#selectionIn(this.#table));
+  }
+
+  #select(selection: SelectionRange): void {
+    const { anchor, head } = this.#view.state.selection.main;
+    if (anchor !== selection.anchor || head !== selection.head)
+      this.#view.dispatch({ selection, annotations: fromCell.of(true) });
+  }
+
+  /** The current cell's selection in the document, once that contains `table`. */
+  #selectionIn(table: Table): SelectionRange {
+    const { row, column } = this.#at;
+    const field = fieldIn(this.#grid.rows[row]?.cells[column]);
+    const [anchor, head] = field === null ? [0, 0] : selectionIn(field);
+    // A short row lacks the cell, so the cursor stays inside its last one.
+    const at = (offset: number): number =>
+      this.from + (writtenOffset(table, row, column, offset) ?? table.rows[row]?.parts.at(-1)?.to ?? 0);
+    return EditorSelection.range(at(anchor), at(head));
   }
 
   /** Highlights the cell that contains an offset into the table's text. `null` clears the highlight. */
   showFound(offset: number | null): void {
     this.#grid.querySelector('.note-found')?.classList.remove('note-found');
-    if (offset === null) return;
-    const { row, column } = this.placeAt(offset);
+    if (offset === null || this.#isFocused) return;
+    const { row, column } = cellOffset(this.#table, offset);
     const cell = this.#grid.rows[row]?.cells[column];
     cell?.classList.add('note-found');
     cell?.scrollIntoView({ block: 'nearest' });
@@ -155,31 +235,28 @@ export class TableDom {
     this.#showCells();
   }
 
-  /** The end of the current cell's content, as an offset into the table's text. */
-  get offset(): number {
-    const { text, rows } = this.#table;
-    const part = rows[this.#at.row]?.parts[this.#at.column];
-    return part === undefined ? 0 : part.from + text.slice(part.from, part.to).trimEnd().length;
-  }
-
   get lastRow(): number {
     return this.#table.rows.length - 1;
   }
 
-  #row(row: number): HTMLElement {
-    const line = element('tr', '');
-    line.append(
-      ...this.#table.aligns.map(() => {
-        const cell = element(row === 0 ? 'th' : 'td', '');
-        const field = element('textarea', '');
-        field.rows = 1;
-        const frame = element('div', 'note-cell');
-        frame.append(element('div', 'note-words'), field);
-        cell.append(frame);
-        return cell;
-      }),
-    );
-    return line;
+  get from(): number {
+    return this.#view.posAtDOM(this.root);
+  }
+
+  get to(): number {
+    return this.from + this.#table.text.length;
+  }
+
+  get #isFocused(): boolean {
+    return this.#grid.contains(document.activeElement);
+  }
+
+  #rows(): readonly HTMLElement[] {
+    return this.#table.rows.map((_, row) => {
+      const line = element('tr', '');
+      line.append(...this.#table.aligns.map(() => newCell(row === 0)));
+      return line;
+    });
   }
 
   #showCell(cell: HTMLTableCellElement, { row, column }: Place): void {
@@ -191,9 +268,7 @@ export class TableDom {
     field.ariaLabel = row === 0 ? t('headerCell', { column: column + 1 }) : t('cell', { name, row });
     field.readOnly = this.#isReadOnly;
     cell.style.textAlign = this.#table.aligns[column] ?? '';
-    // Cells are stored trimmed, so do not overwrite a trailing space that the user has just typed.
-    const isTyped = document.activeElement === field && (this.#hasPendingInput || field.value.trim() === text);
-    if (!isTyped) setValue(field, text);
+    if (!(this.#hasPendingInput && document.activeElement === field)) showText(field, text);
     const part = this.#theirs.length === 0 ? undefined : this.#table.rows[row]?.parts[column];
     const theirs = part && remoteTextWithin(this.#theirs, this.#table.text, part.from, part.to);
     if (theirs !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
@@ -226,18 +301,25 @@ export class TableDom {
   /** Returns false if there is nothing to change or `#table` is out of date. */
   #edit(splices: readonly Splice[], userEvent: string): boolean {
     const { text } = this.#table;
-    const start = this.#view.posAtDOM(this.root);
+    const start = this.from;
     if (splices.length === 0 || !this.#isCurrent) return false;
-    const changes = splices
-      .map((splice) => trimmed(text, splice))
-      .map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
-    this.#view.dispatch({ changes, userEvent });
+    const changes = splices.map((splice) => trimmed(text, splice));
+    // The selection is part of the same transaction, because a later one would close the completion list.
+    const typed = userEvent === 'input.type' ? readTable(apply(text, changesOf(text, changes))) : null;
+    this.#isEditing = true;
+    this.#view.dispatch({
+      changes: changes.map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert })),
+      ...(typed !== null && { selection: this.#selectionIn(typed) }),
+      annotations: fromCell.of(true),
+      userEvent,
+    });
+    this.#isEditing = false;
     return true;
   }
 
   /** True if `#table` matches the document. */
   get #isCurrent(): boolean {
-    const start = this.#view.posAtDOM(this.root);
+    const start = this.from;
     return this.#view.state.sliceDoc(start, start + this.#table.text.length) === this.#table.text;
   }
 
@@ -256,18 +338,21 @@ export class TableDom {
   #onBeforeInput(event: InputEvent): void {
     if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
     event.preventDefault();
-    const key = event.inputType === 'historyUndo' ? 'z' : 'y';
-    runScopeHandlers(this.#view, new KeyboardEvent('keydown', { key, ctrlKey: true }), 'editor');
+    this.#view.contentDOM.dispatchEvent(
+      new InputEvent('beforeinput', { inputType: event.inputType, cancelable: true }),
+    );
   }
 
   #onKey(event: KeyboardEvent): void {
     const field = event.target;
     if (!(field instanceof HTMLTextAreaElement) || event.isComposing) return;
-    const isCommand = event.ctrlKey || event.metaKey;
-    const isTurn = isCommand && !event.altKey && ['z', 'y'].includes(event.key.toLowerCase());
-    const isDone = isTurn
+    const isCompleting = COMPLETION_KEYS.has(event.key) && completionStatus(this.#view.state) === 'active';
+    const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
+    const isDone = isCompleting
       ? runScopeHandlers(this.#view, event, 'editor')
-      : !isCommand && !event.altKey && this.#move(event, field);
+      : isShortcut
+        ? runShortcut(this.#view, event)
+        : this.#move(event, field);
     if (isDone) {
       event.preventDefault();
       event.stopPropagation();
@@ -334,7 +419,7 @@ export class TableDom {
   /** Moves the cursor to the line above or below the table, or to a temporary line if there is none. */
   #leave(by: 1 | -1): boolean {
     const { state } = this.#view;
-    const start = this.#view.posAtDOM(this.root);
+    const start = this.from;
     const end = start + this.#table.text.length;
     const isAtEnd = by === 1 ? end >= state.doc.length : start === 0;
     if (isAtEnd) return this.focusLineBeside(by);
@@ -347,12 +432,13 @@ export class TableDom {
   focusLineBeside(by: 1 | -1): boolean {
     if (this.#isReadOnly) return false;
     (by === 1 ? this.#below : this.#above).focus();
+    this.#select(EditorSelection.cursor(this.from + (by === 1 ? this.#table.text.length : 0)));
     return true;
   }
 
   /** Inserts a line beside the table, separated by a blank line so that Markdown does not read it as a row. */
-  #writeBeside(by: 1 | -1, words: string): void {
-    const start = this.#view.posAtDOM(this.root);
+  writeBeside(by: 1 | -1, words: string): void {
+    const start = this.from;
     const from = by === 1 ? start + this.#table.text.length : start;
     const insert = by === 1 ? `\n\n${words}` : `${words}\n\n`;
     this.#view.dispatch({
@@ -364,11 +450,15 @@ export class TableDom {
     this.#view.focus();
   }
 
-  /** Pastes spreadsheet cells into the table, adding rows and columns as needed. */
+  /** Pastes spreadsheet cells, adding rows and columns as needed. The editor handles everything else. */
   #onPaste(event: ClipboardEvent): void {
     const pasted = event.clipboardData?.getData('text/plain') ?? '';
+    const isColumn =
+      pasted.trimEnd().includes('\n') && /<table\b/i.test(event.clipboardData?.getData('text/html') ?? '');
+    const isBlock = pasted.includes('\t') || isColumn;
+    if (!this.#isReadOnly && !isBlock && this.takeSelection()) return;
     event.stopPropagation();
-    if (!pasted.includes('\t') || this.#isReadOnly) return;
+    if (this.#isReadOnly || !isBlock) return;
     event.preventDefault();
     const { row, column } = this.#at;
     const { text } = this.#table;
@@ -377,6 +467,24 @@ export class TableDom {
       'input.paste',
     );
     this.#goTo({ row, column });
+  }
+
+  /** Moves the cursor to the end of the target cell. The editor then inserts the dropped files or text there. */
+  #onDrop(event: DragEvent): void {
+    const place = placeOf(event.target);
+    if (place === undefined || this.#isReadOnly) return;
+    const isText = event.dataTransfer?.types.includes('Files') !== true;
+    // The browser drops text into a focused field itself.
+    if (isText && event.target instanceof HTMLTextAreaElement) return;
+    this.focus(place);
+    this.takeSelection();
+    if (!isText) return;
+    event.preventDefault();
+    const field = fieldIn(this.#grid.rows[place.row]?.cells[place.column]);
+    const text = event.dataTransfer?.getData('text/plain').trim() ?? '';
+    if (field === null || text === '') return;
+    field.value += field.value === '' ? text : ` ${text}`;
+    this.#onInput();
   }
 
   /** Focuses the clicked cell, with the cursor at the clicked character. Links keep their own click. */
@@ -392,36 +500,4 @@ export class TableDom {
     const offset = at !== null && at !== undefined && isPlain ? at.offset : field.value.length;
     field.setSelectionRange(offset, offset);
   }
-}
-
-/** Marks the cell that a teammate is editing, or clears the mark. */
-function markCell(cell: HTMLElement, name: string | undefined): void {
-  cell.classList.toggle('note-theirs', name !== undefined);
-  cell.style.setProperty('--ink', name === undefined ? null : colorOf(name));
-  cell.title = name ?? '';
-}
-
-function setValue(field: HTMLTextAreaElement, text: string): void {
-  if (field.value === text) return;
-  const at = Math.min(field.selectionStart, text.length);
-  field.value = text;
-  if (document.activeElement === field) field.setSelectionRange(at, at);
-}
-
-function fieldIn(cell: Element | null | undefined): HTMLTextAreaElement | null {
-  return cell?.querySelector('textarea') ?? null;
-}
-
-function placeOf(target: EventTarget | null): Place | undefined {
-  const cell = target instanceof Element ? target.closest('td, th') : null;
-  const row = cell?.parentElement;
-  return cell instanceof HTMLTableCellElement && row instanceof HTMLTableRowElement
-    ? { row: row.rowIndex, column: cell.cellIndex }
-    : undefined;
-}
-
-function element<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string): HTMLElementTagNameMap[Name] {
-  const made = document.createElement(name);
-  if (className !== '') made.className = className;
-  return made;
 }

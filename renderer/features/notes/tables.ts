@@ -1,4 +1,4 @@
-/** Replaces Markdown tables with editable widgets, and moves the cursor between the text and their cells. */
+/** Replaces Markdown tables with editable widgets, and keeps typing beside them from becoming a row. */
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import {
   EditorState,
@@ -10,10 +10,19 @@ import {
   type Range,
   type Transaction,
 } from '@codemirror/state';
-import { Decoration, EditorView, keymap, WidgetType, type Command, type DecorationSet } from '@codemirror/view';
+import {
+  Decoration,
+  EditorView,
+  keymap,
+  WidgetType,
+  type Command,
+  type DecorationSet,
+  type Rect,
+} from '@codemirror/view';
 import type { Tree } from '@lezer/common';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import type { DrawParts } from './draw.ts';
+import { cellFocus, shown, tablesOf } from './table-focus.ts';
 import { TableDom } from './table-dom.ts';
 import { setRemoteMarks } from './remote-marks.ts';
 import { readTable, type Table } from '../text/table-text.ts';
@@ -21,8 +30,6 @@ import { readTable, type Table } from '../text/table-text.ts';
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;
 const PARSING_MS_MAX = 500;
-
-const shown = new WeakMap<HTMLElement, TableDom>();
 
 class TableWidget extends WidgetType {
   readonly table: Table;
@@ -58,6 +65,18 @@ class TableWidget extends WidgetType {
     return shown.has(dom);
   }
 
+  /** The editor handles pastes and dropped files, at the selection that the cell has set. */
+  override ignoreEvent(event: Event): boolean {
+    const hasFiles = event instanceof DragEvent && event.dataTransfer?.types.includes('Files') === true;
+    return !hasFiles && event.type !== 'paste';
+  }
+
+  /** Positions the completion list, and scrolls to a cell instead of the whole table. */
+  override coordsAt(dom: HTMLElement, offset: number): Rect | null {
+    const isInside = offset > 0 && offset < this.table.text.length;
+    return isInside ? (shown.get(dom)?.rectAt(offset) ?? null) : null;
+  }
+
   override get estimatedHeight(): number {
     return this.table.rows.length * 36;
   }
@@ -86,28 +105,17 @@ export function tables(parts: DrawParts): Extension {
   const at = (state: EditorState, place: number): Range<Decoration> | undefined =>
     rangesOf(state.field(field), place, place)[0];
 
-  /** When the cursor enters a table's Markdown, move the focus to the matching cell. */
-  const intoCells = EditorView.updateListener.of(({ view, state, startState, selectionSet, focusChanged }) => {
-    if (selectionSet) showFound(view);
-    if (!(selectionSet || focusChanged) || !view.hasFocus || !state.selection.main.empty) return;
-    const { head } = state.selection.main;
-    const table = at(state, head);
-    if (table === undefined) return;
-    const before = startState.selection.main.head;
-    const isLast = before > table.to || (before >= table.from && head === table.to);
-    queueMicrotask(() => enter(view, head, isLast));
-  });
   const theirs = EditorView.updateListener.of(({ view, transactions }) => {
     const marks = transactions.flatMap(({ effects }) => effects).findLast((effect) => effect.is(setRemoteMarks))?.value;
     if (marks === undefined) return;
-    for (const dom of view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')) {
-      const start = view.posAtDOM(dom);
-      shown.get(dom)?.showRemoteMarks(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
+    for (const table of tablesOf(view)) {
+      const start = table.from;
+      table.showRemoteMarks(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
     }
   });
   return [
     field,
-    intoCells,
+    cellFocus,
     theirs,
     belowLast(at),
     apartFromTables(at),
@@ -120,47 +128,7 @@ export function tables(parts: DrawParts): Extension {
   ];
 }
 
-/** The document position of the focused table cell; `null` if no cell has the focus. */
-export function placeInTable(view: EditorView): number | null {
-  const dom = document.hasFocus() ? document.activeElement?.closest<HTMLElement>('.note-frame') : undefined;
-  const table = dom && view.contentDOM.contains(dom) ? shown.get(dom) : undefined;
-  return dom && table ? view.posAtDOM(dom) + table.offset : null;
-}
-
 type TableAt = (state: EditorState, place: number) => Range<Decoration> | undefined;
-
-function enter(view: EditorView, head: number, isLast: boolean): void {
-  for (const dom of view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')) {
-    const table = shown.get(dom);
-    const start = view.posAtDOM(dom);
-    if (table === undefined || head < start || head > start + tableLength(view.state, start)) continue;
-    const isInside = head > start && head < start + tableLength(view.state, start);
-    return table.focus(isInside ? table.placeAt(head - start) : { row: isLast ? table.lastRow : 0, column: 0 });
-  }
-}
-
-/** A search match inside a table is selected in the hidden Markdown, so highlight its cell. */
-function showFound(view: EditorView): void {
-  const { from, to, empty } = view.state.selection.main;
-  for (const dom of view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')) {
-    const start = view.posAtDOM(dom);
-    const isIn = !empty && from >= start && to <= start + tableLength(view.state, start);
-    shown.get(dom)?.showFound(isIn ? from - start : null);
-  }
-}
-
-function tableLength(state: EditorState, start: number): number {
-  let length = 0;
-  syntaxTree(state).iterate({
-    from: start,
-    to: start + 1,
-    enter: ({ name, from, to }) => {
-      if (name === 'Table' && from === start) length = to - from;
-      return name === 'Document';
-    },
-  });
-  return length;
-}
 
 /** The end of the last table that the transaction changed, or 0 if it changed none. */
 function changedUpTo({ changes }: Transaction, tables: DecorationSet): number {

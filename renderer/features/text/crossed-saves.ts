@@ -26,15 +26,15 @@ export interface JoinedSaves {
 export function joinSaves(
   { siblings, base, baseIsOld }: ReadResult,
   savedText: string,
-  findSave: (text: string, member: string) => PublishedSave | undefined,
+  findSave: (version: Sibling, text: string) => PublishedSave | undefined,
 ): JoinedSaves | undefined {
   if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
   const { value: common, contentType, writtenBy: author } = base;
   const print = fingerprint(common);
   const saves = siblings.flatMap((version) => {
-    const isPlain = version.origin === undefined && version.encoding === 'utf8' && version.contentType === contentType;
+    const isPlain = version.encoding === 'utf8' && version.contentType === contentType;
     const { value: text } = version;
-    const save = isPlain && text !== null ? findSave(text, version.writtenBy) : undefined;
+    const save = isPlain && text !== null ? findSave(version, text) : undefined;
     if (save === undefined || text === null) return [];
     return [{ ...save, version, text, edits: save.splices.get(print) ?? typedSplices(common, text) }];
   });

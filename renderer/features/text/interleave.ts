@@ -12,8 +12,9 @@ import { isProse } from '../../../main/shared/merge/auto-merge.ts';
 import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
 import { modelOf, textOf } from '../../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../../main/shared/merge/versions.ts';
-import { mergeText, type Sides } from './merge-text.ts';
+import { mergeAsMember, type Sides } from './merge-text.ts';
 import { rebase } from './rebase.ts';
+import { withTablesMerged, type Texts } from './table-merge.ts';
 import { applySplices, typedSplices } from './unsaved.ts';
 
 /** A shorter text may be a name, an address or an amount. */
@@ -32,6 +33,10 @@ export function interleave(sides: Sides, typed: Typed = diffed(sides)): string |
   const { common, mine, theirs, contentType } = sides;
   const language = languageOf(contentType);
   if (language === 'json') return interleaveJson(common, mine, theirs);
+  const { isFirst } = typed;
+  const join = (texts: Texts): string => applySplices(texts.mine, remoteSplices({ ...diffed(texts), isFirst }));
+  const texts = language === 'markdown' ? withTablesMerged(sides, join) : undefined;
+  if (texts !== undefined) return mergeAsMember({ ...texts, contentType }) ?? join(texts);
   // A short plain text may be a program's value, such as a number.
   const isNote =
     language === 'markdown' || (isProse(contentType) && (isSentence(common) || common.trim().includes('\n')));
@@ -51,7 +56,7 @@ export function remoteSplices({ own, others, isFirst }: Typed): readonly TypedSp
   );
 }
 
-function diffed({ common, mine, theirs }: Omit<Sides, 'contentType'>): Typed {
+function diffed({ common, mine, theirs }: Texts): Typed {
   return { own: typedSplices(common, mine), others: typedSplices(common, theirs), isFirst: false };
 }
 
@@ -98,5 +103,5 @@ export function needsTurns(
 ): boolean {
   if (splices.length === 0) return false;
   const sides = { common, mine, theirs: applySplices(common, splices), contentType };
-  return mergeText(sides) === undefined && interleave(sides) !== undefined;
+  return mergeAsMember(sides) === undefined && interleave(sides) !== undefined;
 }

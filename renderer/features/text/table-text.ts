@@ -79,14 +79,57 @@ export function toRead(written: string): string {
     .replaceAll(/((?:\\\\)*)\\\|/g, (_, pairs: string) => `${pairs.slice(pairs.length / 2)}|`);
 }
 
-/** Finds a row after an edit: the nearest row with the same cells, or `undefined` if there is none. */
-export function rowAfter(before: Table, after: Table, row: number): number | undefined {
-  if (row === 0) return 0;
-  const cells = (table: Table, at: number): string =>
-    JSON.stringify(table.aligns.map((_, column) => cellAt(table, at, column)));
-  const wanted = cells(before, row);
-  const places = after.rows.map((_, at) => at).filter((at) => at > 0 && cells(after, at) === wanted);
-  return places.toSorted((a, b) => Math.abs(a - row) - Math.abs(b - row))[0];
+/** One character of a cell's text as it is edited, or a run of backslashes and their pipe. */
+const WRITTEN = /<br\s*\/?>|(?:\\\\)*\\\||[^]/gi;
+
+/** The offset of a cell's text in the table's text. In an empty cell it follows one space. */
+function startOf({ text }: Table, { from, to }: Part): number {
+  const padded = text.slice(from, to);
+  return padded.trim() === '' ? Math.min(from + 1, to) : to - padded.trimStart().length;
+}
+
+/** Maps an offset in `cellAt` to the table's text. An offset past the cell's text lies in its padding. */
+export function writtenOffset(table: Table, row: number, column: number, offset: number): number | undefined {
+  const part = table.rows[row]?.parts[column];
+  if (part === undefined) return undefined;
+  let [at, left] = [startOf(table, part), offset];
+  for (const [written] of table.text.slice(at, part.to).matchAll(WRITTEN)) {
+    if (left <= 0) break;
+    [at, left] = [at + written.length, left - toRead(written).length];
+  }
+  return at;
+}
+
+/** The inverse of `writtenOffset`. An offset between cells, or in the delimiter row, maps to the next cell. */
+export function cellOffset(table: Table, at: number): { row: number; column: number; offset: number } {
+  const orLast = (index: number, { length }: readonly unknown[]): number =>
+    index < 0 ? Math.max(0, length - 1) : index;
+  const row = orLast(
+    table.rows.findIndex(({ to }) => at <= to),
+    table.rows,
+  );
+  const parts = table.rows[row]?.parts ?? [];
+  const column = orLast(
+    parts.findIndex(({ to }) => at <= to),
+    parts,
+  );
+  const part = parts[column];
+  const offset = part === undefined ? 0 : toRead(table.text.slice(startOf(table, part), Math.min(at, part.to))).length;
+  return { row, column, offset };
+}
+
+/** The ranges of a row's cells. @param from The offset of the line. */
+export function cellsIn(line: string, from: number): readonly Part[] {
+  return rowOf(line, from).parts;
+}
+
+/** Whether a line is a table's delimiter row. */
+export function isRuler(line: string): boolean {
+  return (
+    line.includes('|') &&
+    line.includes('-') &&
+    cellsIn(line, 0).every(({ from, to }) => RULE.test(line.slice(from, to)))
+  );
 }
 
 export function toWritten(read: string): string {

@@ -18,6 +18,13 @@ export function wordSplices(before: string, after: string): readonly Splice[] {
 function split(text: string, splice: Splice): readonly Splice[] {
   const { from, to, insert } = splice;
   if (from === to || insert === '' || to - from + insert.length > CHARS_MAX) return [splice];
+  // Two insertions leave the text between them whole, even if they extend its first or last word.
+  const kept = insert.indexOf(text.slice(from, to));
+  if (kept >= 0)
+    return [
+      { from, to: from, insert: insert.slice(0, kept) },
+      { from: to, to, insert: insert.slice(kept + to - from) },
+    ];
   const [old, next] = [text.slice(from, to).match(TOKEN) ?? [], insert.match(TOKEN) ?? []];
   const parts: Splice[] = [];
   let [token, start] = [0, from];

@@ -28,9 +28,13 @@ export interface TestWindow {
 }
 
 export function sharedNote(context: TestContext, text: string, delayMs: number) {
+  context.mock.reset();
   context.mock.timers.reset();
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] });
   context.mock.method(performance, 'now', () => Date.now());
+  // Window ids decide who saves first, so they must be the same in every run.
+  let ids = 0;
+  context.mock.method(crypto, 'getRandomValues', (bytes: Uint8Array) => bytes.fill(++ids));
   const storage = { getItem: () => null, setItem: () => undefined, removeItem: () => undefined, length: 0 };
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
   Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
@@ -64,7 +68,7 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
           { ...NAME, ...merged, encoding: 'utf8', context: covered },
           { writtenBy: member, origin: 'merged' },
         );
-      return { isOne: merged !== undefined };
+      return { isOne: api.read.siblings.length === 1 };
     },
     sayTyping({ window, unsaved }: Params<'sayTyping'>) {
       if (unsaved === null) typing.delete(window);

@@ -113,3 +113,44 @@ test('LV-60 each text stays whole, at any pace and delay', async (context) => {
     { seed: 20_261_226, numRuns: RUNS, endOnFailure: true },
   );
 });
+
+test('LV-62 typing and its undo survive a column that a teammate adds', async (context) => {
+  const table = '| Item | Note |\n|---|---|\n| Lamp |  |\n';
+  const wider = '| Item |  | Note |\n|---| --- |---|\n| Lamp |  |  |\n';
+  const { note, anna, ben } = await openBoth(context, table, table.length - ' |\n'.length);
+  anna.type('broken');
+  ben.entry.edit(wider, 'source', false);
+  assert.equal(await settled(note, [anna, ben]), wider.replace(/ \|\n$/, 'broken |\n'));
+  anna.entry.undo();
+  assert.equal(await settled(note, [anna, ben]), wider);
+});
+
+test('LV-60 three people who type lines at one place lose and repeat nothing', async (context) => {
+  const ALPHABETS = ['abcdefghijklmnopqrstuvwxyz', 'ABCDEFGHIJKLMNOPQRSTUVWXYZ', 'абвгдежзиклмнопрстуфхцчшщэ'] as const;
+  const step = fc.record({
+    who: fc.nat(2),
+    after: fc.constantFrom('', '', '', ' ', '\n'),
+    pauseMs: fc.constantFrom(50, 100, 200, 400, 1_100),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 26, size: 'max' }), async (steps) => {
+      const { note, anna, ben } = await openBoth(context, '1\n\n2\n', 1);
+      const cleo = await note.open('cleo');
+      cleo.moveTo(1);
+      const windows = [anna, ben, cleo];
+      const typed = ['', '', ''];
+      for (const [at, { who, after, pauseMs }] of steps.entries()) {
+        const letter = ALPHABETS[who]?.[at] ?? '';
+        typed[who] += letter;
+        windows[who]?.type(letter + after);
+        await note.pass(pauseMs);
+      }
+      const stored = [...(await settled(note, windows))];
+      assert.deepEqual(
+        ALPHABETS.map((alphabet) => stored.filter((letter) => alphabet.includes(letter)).join('')),
+        typed,
+      );
+    }),
+    { seed: 20_261_226, numRuns: RUNS, endOnFailure: true },
+  );
+});

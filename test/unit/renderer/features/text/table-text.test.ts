@@ -9,7 +9,6 @@ import {
   readTable,
   removeColumn,
   removeRow,
-  rowAfter,
   setCell,
   withCells,
   type Table,
@@ -139,19 +138,4 @@ test('NT-7 pasted cells make the rows and columns that they need', () => {
 test('NT-7 a pasted row of any length comes in whole', () => {
   const row = Array.from({ length: 260 }, (_, at) => `c${at}`);
   assert.deepEqual(cells(withCells(tableOf('a | b\n--- | ---\nc'), 1, 0, [row, row])).slice(1), [row, row]);
-});
-
-test('NT-7 a row is found again after other rows change', () => {
-  const table = tableOf(PLAIN);
-  const place = (text: string, row: number): number | undefined => rowAfter(table, tableOf(text), row);
-  const longer = after(PLAIN, (now) => addRow(now, 0));
-  assert.deepEqual(
-    [0, 1, 2].map((row) => place(longer, row)),
-    [0, 2, 3],
-  );
-  const shorter = after(PLAIN, (now) => removeRow(now, 1));
-  assert.deepEqual(
-    [0, 1, 2].map((row) => place(shorter, row)),
-    [0, undefined, 1],
-  );
 });
