@@ -149,9 +149,15 @@ function namesFor(name: KeyName, note: KeyName, { written, step }: Resolved): re
 }
 
 function addressesFor(name: KeyName, note: KeyName, { written }: Resolved): readonly string[] {
-  if (written.startsWith('/') || name.bucket !== note.bucket) return spellings([addressTo(name)], written);
+  const absolute = addressTo(name);
   const relative = fromHere(relativeParts(note, name).map(encodedPart).join('/'));
-  return spellings([...(written.startsWith('./') ? [] : [relative]), dotted(relative), addressTo(name)], written);
+  const paths =
+    written.startsWith('/') || name.bucket !== note.bucket
+      ? [absolute]
+      : [...(written.startsWith('./') ? [] : [relative]), dotted(relative), absolute];
+  // An encoded letter gives one more spelling, for a swap in which the note already uses all the others.
+  const encoded = absolute.replace(/(?<=\/)\w/, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
+  return [...spellings(paths, written), encoded];
 }
 
 /** Prefers paths without `.md`, unless the old link had it. As a last resort it adds `.md`. */
