@@ -5,7 +5,12 @@ export interface LinkCalls {
   /** @throws `NOT_FOUND` */
   links: (params: KeyName) => KeyLinks;
   /** Finds the key that each target leads to when it is written in `note`. The note need not exist. */
-  resolveLinks: (params: { readonly note: KeyName; readonly targets: readonly WrittenTarget[] }) => {
+  resolveLinks: (params: {
+    readonly note: KeyName;
+    readonly targets: readonly WrittenTarget[];
+    /** Also finds keys that were deleted or moved away. */
+    readonly deleted?: boolean;
+  }) => {
     /** In the order of `targets`; `null` for a web address and for a target that does not exist. */
     readonly resolved: readonly (ResolvedLink | null)[];
     readonly complete: boolean;

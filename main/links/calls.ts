@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineCalls } from '../engine/call.ts';
-import { bucket, keyName, list, optional, pageLimit, prefix, text } from '../formats/schemas.ts';
+import { bucket, flag, keyName, list, optional, pageLimit, prefix, text } from '../formats/schemas.ts';
 import type { Links } from './links.ts';
 
 export interface LinksHost {
@@ -44,6 +44,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
         v.strictObject({ kind: v.picklist(['name', 'address']), target: text(TARGET_CHARS_MAX) }),
         TARGETS_MAX,
       ),
+      deleted: flag,
     }),
     phone: true,
     handle: (host, params) => host.session.links.resolve(params),

@@ -74,12 +74,12 @@ export class Links {
     return { links, backlinks, tags: scanned.tags, complete };
   }
 
-  async resolve({ note, targets }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
+  async resolve({ note, targets, deleted }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
     const index = this.#search.linkIndex();
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
       const complete = await index.catchUp(waitMs);
       const known = await this.#unindexed(namesIn({ ...note, links: targets }), complete);
-      return { resolved: await index.resolve(note, targets, known), complete };
+      return { resolved: await index.resolve(note, targets, known, deleted), complete };
     };
     const first = await attempt(0);
     return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);

@@ -7,6 +7,7 @@ import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
+import { frontMatterEnd } from '../shared/links/front-matter.ts';
 import { picturesIn } from '../shared/links/pictures-in.ts';
 import type { Summary } from '../contract/summary.ts';
 import type { Phrase } from '../contract/index.ts';
@@ -116,7 +117,7 @@ function recordParts(record: object, title: string): readonly Part[] {
 }
 
 function firstWords(text: string, title: string): string {
-  for (const line of text.slice(0, TEXT_CHARS_MAX).split('\n')) {
+  for (const line of text.slice(frontMatterEnd(text), TEXT_CHARS_MAX).split('\n')) {
     const words = oneLine(withoutMarks(line));
     if (/[\p{L}\p{N}]/u.test(words) && plain(words) !== title) return cut(words, LINE_CHARS);
   }

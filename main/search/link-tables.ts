@@ -93,8 +93,8 @@ export class LinkTables {
     const graphWith = (known: readonly KnownKey[]): Graph => withKnown(this.#graph(), known);
     return {
       scan: (values) => ({ ...scanValues(values), isFile: holdsFile(values) }),
-      resolve: (note, targets, known) => {
-        const graph = graphWith(known);
+      resolve: (note, targets, known, withDeleted = false) => {
+        const graph = withKnown(this.#graph({ withDeleted }), known);
         return targets.map((target) => {
           const found = resolve(target, note, graph);
           return found === undefined ? null : { bucket: found.bucket, key: found.key, fragment: found.fragment };

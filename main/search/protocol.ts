@@ -68,6 +68,7 @@ export interface LinkIndexCalls {
     note: KeyName,
     targets: readonly WrittenTarget[],
     known: readonly KnownKey[],
+    withDeleted?: boolean,
   ) => readonly (ResolvedLink | null)[];
   /** Returns the deleted keys that the targets would lead to if they still existed. */
   readonly deletedTargets: (note: KeyName, targets: readonly WrittenTarget[]) => readonly KeyName[];

@@ -86,7 +86,7 @@ function token(
 const tags = token('Tag', HASH, /(?<!\S)#\p{N}*[\p{L}_/-][\p{L}\p{M}\p{N}_/-]*/uy);
 
 /** `^id` at the end of a block, which `[[note#^id]]` links to. */
-const blockIds = token('BlockId', CARET, /(?<!\S)\^[a-z\d-]+(?=[ \t]*$)/iy);
+const blockIds = token('BlockId', CARET, /(?<=^|\s|\]\])\^[a-z\d-]+(?=[ \t]*$)/iy);
 
 /** `[^label]`, if the note has that footnote and no address follows. */
 const footnoteReferences = token('FootnoteReference', OPENING, /\[\^[^\s[\]]{1,100}\](?!\()/y, (text) =>
@@ -163,12 +163,3 @@ export const MARKDOWN_EXTENSIONS = [
   footnotes,
   highlights,
 ];
-
-/**
- * The end offset of the front matter, or 0 if there is none. The Markdown parser would read it as a heading. Text
- * between two rules is front matter only if it is empty or has a `name:` line.
- */
-export function frontMatterEnd(text: string): number {
-  const [all = '', inner = ''] = /^---[ \t]*\n((?:.*\n){0,100}?)---[ \t]*(?:\n|$)/.exec(text) ?? [];
-  return inner.trim() === '' || /:(?:\s|$)/.test(inner) ? all.length : 0;
-}

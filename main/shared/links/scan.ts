@@ -6,10 +6,10 @@ import { languageOf } from '../content-type.ts';
 import { readRecord, type RecordField } from '../fields/record.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { linksIn } from './field-links.ts';
-import { frontMatterList } from './front-matter.ts';
+import { frontMatterEnd, frontMatterList } from './front-matter.ts';
 import { addressIn, bare } from './link-at.ts';
 import { normalizeLabel } from './markdown-definitions.ts';
-import { frontMatterEnd, MARKDOWN_EXTENSIONS } from './markdown.ts';
+import { MARKDOWN_EXTENSIONS } from './markdown.ts';
 import { isExternal } from './targets.ts';
 
 export interface Link extends WrittenTarget {

@@ -2,7 +2,8 @@
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
 import { definitionsOf } from './markdown-definitions.ts';
-import { frontMatterEnd, MARKDOWN_EXTENSIONS } from './markdown.ts';
+import { frontMatterEnd } from './front-matter.ts';
+import { MARKDOWN_EXTENSIONS } from './markdown.ts';
 import type { Place } from './scan.ts';
 
 interface Heading {

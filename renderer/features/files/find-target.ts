@@ -4,27 +4,33 @@ import { exactNamesOf } from '../../../main/shared/links/resolve.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Client } from '../../client/client.ts';
 
-/** Returns `undefined` if the key does not exist. */
+type FindClient = Pick<Client, 'resolveLinks' | 'get'>;
+
+/** Returns `indexing` if the key may exist, but the member's index is still being built after a few seconds. */
 export async function findTarget(
-  client: Pick<Client, 'resolveLinks' | 'get'>,
+  client: FindClient,
   { kind, target }: WrittenTarget,
   { bucket, key }: KeyName,
-): Promise<ResolvedLink | undefined> {
-  const [link, note] = [
-    { kind, target },
-    { bucket, key },
-  ];
-  const answer = await client.resolveLinks({ note, targets: [link] }).catch(() => undefined);
-  const found = answer?.resolved[0] ?? undefined;
-  if (found !== undefined) return found;
-  // The key may not have reached this device yet.
-  for (const { fragment, ...name } of exactNamesOf(link, note)) {
-    // An unreadable key is assumed to exist; reading it again reports the error.
-    const exists = await readKey(client, name).then(
-      ({ siblings }) => siblings.some(({ deleted }) => !deleted),
-      (error: unknown) => !hasCode(error, 'BAD_REQUEST'),
-    );
-    if (exists) return { ...name, fragment };
+): Promise<ResolvedLink | 'missing' | 'indexing'> {
+  const link = { kind, target };
+  const note = { bucket, key };
+  const resolve = (deleted: boolean) => client.resolveLinks({ note, targets: [link], deleted }).catch(() => undefined);
+  const answer = await resolve(false);
+  const [found] = answer?.resolved ?? [];
+  if (found) return found;
+  // The key may not have reached this device yet, or the link was written while its target moved.
+  const [deleted] = answer?.complete === true ? ((await resolve(true))?.resolved ?? []) : [];
+  for (const { fragment, ...name } of [...exactNamesOf(link, note), ...(deleted ? [deleted] : [])]) {
+    const current = await currentName(client, name);
+    if (current !== undefined) return { ...current, fragment };
   }
-  return undefined;
+  return answer?.complete === false ? 'indexing' : 'missing';
+}
+
+/** An unreadable key is assumed to exist; reading it again reports the error. */
+function currentName(client: FindClient, name: KeyName): Promise<KeyName | undefined> {
+  return readKey(client, name).then(
+    ({ siblings, movedTo }) => movedTo ?? (siblings.some(({ deleted }) => !deleted) ? name : undefined),
+    (error: unknown) => (hasCode(error, 'BAD_REQUEST') ? undefined : name),
+  );
 }

@@ -11,6 +11,8 @@ import { sizedWords, type SizedWords } from './picture-size.ts';
 
 /** Printing waits at most this long for pictures. */
 const PRINT_WAIT_MS = 5_000;
+/** Each try waits a few seconds for the member's index. */
+const INDEXING_TRIES = 40;
 
 /** Loaded content. It is kept until the note closes, so that printing needs no fetch. */
 export interface Embed {
@@ -38,6 +40,7 @@ export class Pictures {
   readonly #note: KeyName;
   readonly #parts: PictureParts;
   readonly #loaded = new Map<string, Loaded>();
+  #isClosed = false;
 
   constructor(client: Client, note: KeyName, parts: PictureParts) {
     this.#client = client;
@@ -73,6 +76,7 @@ export class Pictures {
   }
 
   close(): void {
+    this.#isClosed = true;
     for (const { result } of this.#loaded.values()) void result.then((one) => typeof one !== 'string' && one.close());
     this.#loaded.clear();
   }
@@ -92,11 +96,13 @@ export class Pictures {
   }
 
   async #fetch(target: WrittenTarget): Promise<Embed | string> {
-    const found = await findTarget(this.#client, target, this.#note);
-    const blobs =
-      found === undefined ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
+    let found = await findTarget(this.#client, target, this.#note);
+    for (let tries = 1; found === 'indexing' && tries < INDEXING_TRIES && !this.#isClosed; tries += 1)
+      found = await findTarget(this.#client, target, this.#note);
+    if (found === 'indexing') return t('stillIndexing', { name: visible(target.target) });
+    const blobs = found === 'missing' ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
     if (blobs.length === 0) {
-      if (found !== undefined && this.#parts.embed !== undefined) return this.#parts.embed(found);
+      if (found !== 'missing' && this.#parts.embed !== undefined) return this.#parts.embed(found);
       const isNote = target.kind === 'name' && !/\.[a-z]{3,4}(?:#|$)/i.test(target.target);
       return t(isNote ? 'embedMissing' : 'pictureMissing', { name: visible(target.target) });
     }

@@ -55,7 +55,7 @@ export async function loadEmbed(parts: EmbedParts, found: ResolvedLink, nesting 
 
 class EmbeddedNote implements Embed {
   readonly #parts: EmbedParts;
-  readonly #found: ResolvedLink;
+  #found: ResolvedLink;
   readonly #nesting: Nesting;
   /** The editor discards elements as it scrolls, so they are held weakly. */
   #frames: { readonly frame: WeakRef<HTMLElement>; readonly words: string }[] = [];
@@ -110,13 +110,18 @@ class EmbeddedNote implements Embed {
     }
   });
 
-  async #read(): Promise<Content> {
+  /** @param mayFollow Whether to read the new key of a note that has moved. */
+  async #read(mayFollow = true): Promise<Content> {
     const [parts, found] = [this.#parts, this.#found];
     const { bucket, key, fragment } = found;
     const { within, chars } = this.#nesting;
     const id = `${idOf(found)}\0${fragment}`;
     if (within.length >= DEPTH_MAX || within.includes(id)) return undefined;
-    const { siblings } = await readKey(parts.client, { bucket, key });
+    const { siblings, movedTo } = await readKey(parts.client, { bucket, key });
+    if (movedTo !== undefined && mayFollow) {
+      this.#found = { ...movedTo, fragment };
+      return this.#read(false);
+    }
     const version = newest(siblings.filter(({ deleted }) => !deleted));
     if (version === null) return t('embedGone');
     const { value, encoding, contentType } = asText(version);

@@ -22,8 +22,9 @@ type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
 export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
   const url = webUrlOf(link);
   if (url !== undefined) return void window.open(url, '_blank', 'noopener,noreferrer');
-  const found = isExternal(link) ? undefined : await findTarget(app.client, link, note);
-  if (found !== undefined) return openTarget(app, found);
+  const found = isExternal(link) ? 'missing' : await findTarget(app.client, link, note);
+  if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(link.target) }));
+  if (found !== 'missing') return openTarget(app, found);
   const name = newNameOf(link, note);
   if (name === undefined) return notify('info', t('deadLink'));
   app.overlays.offerNote(name);

@@ -13,7 +13,7 @@ import { calloutOf, type Callout } from './callouts.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
-import { frontMatterEnd } from '../../../main/shared/links/markdown.ts';
+import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
@@ -99,6 +99,8 @@ class Page {
 
   drawSpan(node: SyntaxNodeRef): boolean {
     const { name, from, to } = node;
+    // A table in a quote or list stays text, with its links and pictures shown.
+    if (name === 'Table' && !node.matchContext(['Document'])) return true;
     if (to <= this.#frontEnd || UNFORMATTED.has(name)) return name === 'Document';
     const span = SPANS[name];
     if (span !== undefined) this.drawn.push(span.range(from, to));

@@ -1,7 +1,8 @@
 /** Finds the headings of a note, as the formatted view shows them. */
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@lezer/markdown';
-import { frontMatterEnd, MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
+import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
+import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 
 export interface Heading {
   /** The number of headings that this one is nested in. */

@@ -11,6 +11,7 @@ test('WN-160 a note shows its first words without its title', () => {
     markdown('# Opening hours\n\n**Monday** to [Friday](x.md)\n', 'desk/opening hours.md'),
     'Monday to Friday',
   );
+  assert.equal(markdown('---\naliases: [Toolbox]\n---\nTwo saws.'), 'Two saws.');
   assert.equal(markdown('---\n\n- [ ] Lamp\n'), 'Lamp');
   assert.equal(markdown('\n\n'), '');
   assert.ok(markdown('x'.repeat(5_000)).length <= 140);

@@ -14,6 +14,7 @@ test('NT-27 a heading names its section, however the link spells it', () => {
 
 test('NT-27 a block id names its paragraph, its list item or the block above it', () => {
   const note = 'One\nline ^p\n\n- a ^li\n- b\n\n> quote\n> [it][d]\n\n^q\n\n[d]: plan.md';
+  assert.equal(excerptOf('![[a.png]]^pic', '^pic'), '![[a.png]]');
   assert.deepEqual(
     ['^P', '^li', '^q'].map((id) => excerptOf(note, id)),
     ['One\nline ', '- a ', '> quote\n> [it][d]'].map((block) => `${block}\n\n[D]: plan.md`),
