@@ -71,7 +71,10 @@ function countLinks(root: string): void {
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
   const texts = new Map(
-    paths.map((path) => [relative(root, path).replaceAll(sep, '/'), path.endsWith('.md') ? readFileSync(path, 'utf8') : '']),
+    paths.map((path) => [
+      relative(root, path).replaceAll(sep, '/'),
+      path.endsWith('.md') ? readFileSync(path, 'utf8') : '',
+    ]),
   );
   add(texts);
   const counts = { links: 0, linksFound: 0, embeds: 0, embedsFound: 0, sections: 0, sectionsFound: 0 };

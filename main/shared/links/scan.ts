@@ -40,7 +40,14 @@ export interface Text {
   readonly contentType: string;
 }
 
-const markdown = parser.configure(MARKDOWN_EXTENSIONS);
+/** The parser's time grows with the square of the links in one paragraph, so long paragraphs and lines are divided. */
+const PARAGRAPH_CHARS_MAX = 4_000;
+const LINE_BRACKETS_MAX = 400;
+
+const markdown = parser.configure([
+  MARKDOWN_EXTENSIONS,
+  { parseBlock: [{ name: 'LongParagraph', endLeaf: (_, __, { content }) => content.length > PARAGRAPH_CHARS_MAX }] },
+]);
 
 /** @param versions The siblings of one key. */
 export function scan(versions: readonly Text[]): Scanned {
@@ -80,8 +87,8 @@ export function fieldsWithLinks(text: string): readonly RecordField[] {
 
 /** Lists every link of a note with its place, including repeated links and web addresses. */
 export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly links: readonly PlacedLink[] } {
-  // Both replacements keep the offsets.
-  const text = source.replaceAll('\r\n', ' \n');
+  // These replacements keep the offsets.
+  const text = withShortLines(source.replaceAll('\r\n', ' \n'));
   const start = text.startsWith('\uFEFF') ? 1 : 0;
   const end = start + frontMatterEnd(text.slice(start));
   const front = text.slice(start, end);
@@ -95,6 +102,17 @@ export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly li
     aliases: frontMatterList(front, ['aliases', 'alias']),
     tags: [...listedTags, ...body.tags],
   };
+}
+
+/** Replaces the space before a link with a line break. At twice the limit, any character before a bracket will do. */
+function withShortLines(text: string): string {
+  let brackets = 0;
+  return text.replaceAll(/\n|.(?=!?\[)/g, (before) => {
+    brackets += 1;
+    const breaks = before === '\n' || brackets > LINE_BRACKETS_MAX * (before === ' ' ? 1 : 2);
+    if (breaks) brackets = 0;
+    return breaks ? '\n' : before;
+  });
 }
 
 function frontMatterLinks(front: string, offset: number): readonly PlacedLink[] {

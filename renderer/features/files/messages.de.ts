@@ -56,7 +56,8 @@ export default {
     severalPictures: '{ $count } verschiedene Bilder heißen „{ $name }“:',
     pictureMissing: 'Es gibt kein Bild „{ $name }“.',
     embedMissing: 'Es gibt keine Notiz „{ $name }“.',
-    stillIndexing: 'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
+    stillIndexing:
+      'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
     pictureFailed: 'Das Bild „{ $name }“ lässt sich gerade nicht anzeigen. { $reason }',
     pictureTooLarge: 'Es ist zu groß für eine Seite: Öffnen Sie es in seinem Ordner.',
     webPicture: '{ $name } (auf { $host })',

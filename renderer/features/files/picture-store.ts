@@ -100,7 +100,8 @@ export class Pictures {
     for (let tries = 1; found === 'indexing' && tries < INDEXING_TRIES && !this.#isClosed; tries += 1)
       found = await findTarget(this.#client, target, this.#note);
     if (found === 'indexing') return t('stillIndexing', { name: visible(target.target) });
-    const blobs = found === 'missing' ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
+    const blobs =
+      found === 'missing' ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
     if (blobs.length === 0) {
       if (found !== 'missing' && this.#parts.embed !== undefined) return this.#parts.embed(found);
       const isNote = target.kind === 'name' && !/\.[a-z]{3,4}(?:#|$)/i.test(target.target);

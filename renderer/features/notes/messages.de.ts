@@ -24,7 +24,8 @@ export default {
     noteMissing: '„{ $name }“ gibt es noch nicht. Schreiben Sie los, um die Notiz anzulegen.',
     sectionMissing: 'Diese Notiz hat keinen Abschnitt „{ $name }“.',
     embedGone: 'Diese Notiz wurde gelöscht.',
-    stillIndexing: 'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
+    stillIndexing:
+      'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
     deadLink: 'Dieser Link führt nirgendwohin.',
     done: 'Erledigt',
     removed: 'entfernt:',

@@ -90,6 +90,15 @@ test('NT-21 links, aliases and tags come from text, front matter and fields, but
   assert.deepEqual(scanned('[[plain]] #text', 'text/plain'), { links: [], aliases: [], tags: [] });
 });
 
+test('NT-21 a line of thousands of links is scanned whole, and unclosed ones take linear time', () => {
+  const line = Array.from({ length: 3_000 }, (_, at) => `![[a ${at}]] [b](c${at})`).join(' ');
+  assert.equal(scanned(line).links.length, 6_000);
+  const before = process.cpuUsage();
+  scanned('[a]('.repeat(25_000));
+  // The undivided line takes over 9 s.
+  assert.ok(process.cpuUsage(before).user < 4e6);
+});
+
 test('NT-21 backlinks are the other keys whose links lead to a key', () => {
   const graph = graphOf({ ...SHED, 'desk:far': '[[/shed/tools]]', 'desk:near': '[[Tools]]', alias: '[[toolbox]]' });
   const backlinks = (name: string) => backlinksOf(graph, nameOf(name)).map(shown);
