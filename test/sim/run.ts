@@ -5,6 +5,7 @@
  *     npm run sim -- sweep --first 1 --count 500 runs seeds in two processes
  *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
  *     npm run sim -- mutants                     finds a seed that catches each mutant
+ *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes
  *     npm run sim:long -- --hours 8              keeps running new seeds
  *     npm run sim -- merkle                      cost of an exchange at 1,000 to 1,000,000 keys
  *     npm run sim -- gossip                      rounds and bytes in teams of 10 to 10,000
@@ -23,6 +24,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   sweep: () => import('./commands/sweep.ts'),
   shrink: () => import('./commands/shrink.ts'),
   mutants: () => import('./commands/mutants.ts'),
+  moves: () => import('./commands/moves.ts'),
   long: () => import('./commands/long.ts'),
   merkle: () => import('./commands/merkle.ts'),
   gossip: () => import('./commands/gossip.ts'),

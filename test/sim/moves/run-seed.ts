@@ -1,0 +1,61 @@
+/** Runs one seed of moves. The team, its network and its faults are drawn as in the other simulations. */
+import { drawFaults } from '../fault-draws.ts';
+import { Faults } from '../faults.ts';
+import { NAMES, QUIET } from '../options.ts';
+import { SeededRandom } from '../random.ts';
+import { drawSwarm } from '../swarm.ts';
+import { Violation } from '../violation.ts';
+import { awaitRest, checkNotes } from './checker.ts';
+import { MoveTeam, type TeamOptions } from './team.ts';
+import { nameOf, TITLES, Users, type Action } from './users.ts';
+
+export interface MoveRun {
+  readonly violation: Violation | undefined;
+  readonly moves: number;
+  /** The titles that hold a note at the end, and those among them that have a conflict. */
+  readonly notes: number;
+  readonly conflicts: number;
+}
+
+/** These destroy the only record of an unfinished move, or replace a data folder by a copy that repeats its journal. */
+const WITHOUT = ['wipe', 'clone', 'backup', 'flip', 'lost-block'] as const;
+const START_MS = 2_000;
+
+export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<MoveRun> {
+  const drawn = drawSwarm(seed, { without: WITHOUT, joins: false, papers: false, devices: false, folders: false });
+  const random = new SeededRandom(seed, 'moves');
+  // Most conflicts need members that are apart, so every run has partitions.
+  const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };
+  const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, reapDayMs: QUIET.reapDayMs };
+  const team = new MoveTeam({ ...swarm, partitions: 8, ...options });
+  const users = new Users(team);
+  const { queue } = team.sim;
+  try {
+    await team.run(START_MS);
+    for (const title of TITLES.slice(0, 3)) team.spawn(users.create('ada', nameOf(title), true));
+    await team.run(START_MS);
+    const active = new Faults(team.sim);
+    for (const step of drawFaults(swarm)) queue.after(step.atMs, () => active.begin(step));
+    const actions = drawActions(random);
+    for (let left = random.between(8, 40); left > 0; left -= 1) {
+      const [action, member, own] = [random.pick(actions), random.pick(NAMES.slice(0, swarm.members)), random.fork(`${left}`)];
+      queue.after(random.between(0, swarm.safetyMs), () => team.spawn(users.perform(action, member, own)));
+    }
+    await team.run(swarm.safetyMs);
+    active.heal();
+    const state = await awaitRest(team, users);
+    checkNotes(state, users);
+    const notes = [...state.values()].filter((siblings) => siblings.some(({ value }) => value !== undefined));
+    const conflicts = notes.filter(({ length }) => length > 1).length;
+    return { violation: undefined, moves: users.moves, notes: notes.length, conflicts };
+  } catch (error) {
+    if (!(error instanceof Violation)) throw error;
+    return { violation: error, moves: users.moves, notes: 0, conflicts: 0 };
+  }
+}
+
+/** Each seed omits some kinds of action. */
+function drawActions(random: SeededRandom): readonly Action[] {
+  const optional = (['create', 'swap', 'delete'] as const).filter(() => random.chance(0.5));
+  return ['edit', 'edit', 'edit', 'move', 'move', ...optional];
+}
