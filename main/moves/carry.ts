@@ -57,13 +57,16 @@ async function baseOf(
   const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move.from, version)));
   const shared = intersection(edit.past, union(move.context, covering(carried)));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
+  // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
+  const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
+  if (!isArrival(edit) && !earlier.some((one) => isArrival(one) && covers(edit.past, dotOf(one.dot)))) return undefined;
   return latestIn(move.fork.context, (await ports.keys.history(move.fork.at)).versions);
 }
 
 /** With an older ancestor than the latest, a change that one side reverted would look like no change. */
 function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
-  const latest = versions.find(({ dot }) => covers(shared, dotOf(dot)));
-  if (latest === undefined) return undefined;
+  const [latest, ...older] = versions.filter(({ dot }) => covers(shared, dotOf(dot)));
+  if (latest === undefined || older.some(({ dot }) => !covers(latest.past, dotOf(dot)))) return undefined;
   const missing = withoutMarks(difference(shared, withWrite(latest.past, dotOf(latest.dot))));
   return missing.upper.size === 0 ? latest : undefined;
 }

@@ -113,12 +113,15 @@ export interface Home {
   readonly lineage: Lineage;
   /** Has the marks of every key on the way. */
   readonly passed: CausalContext;
+  /** Every move on the way copied a single version, so the copy here descends from the first one. */
+  readonly isDirect: boolean;
 }
 
 /** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
 export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
   const contexts: CausalContext[] = [];
   let move = first;
+  let isDirect = true;
   for (let hop = 0; hop < HOPS_MAX; hop += 1) {
     const { to: name, arrival } = move;
     const read = await ports.keys.read(name);
@@ -126,8 +129,9 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
     const lineage = await lineageOf(ports, name, read.siblings);
     if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
     contexts.push(context);
+    isDirect &&= move.versions.length === 1;
     const next = lineage.moves.find((later) => lineage.hasArrival(later.context, arrival));
-    if (next === undefined) return { name, arrival, read, lineage, passed: unionOf(contexts) };
+    if (next === undefined) return { name, arrival, read, lineage, passed: unionOf(contexts), isDirect };
     move = next;
   }
   return undefined;

@@ -2,7 +2,7 @@
  * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
  * is moved into the other, and the note then asks which title it should keep.
  */
-import { union, type ReadOutcome } from '../../p2p/index.ts';
+import { union, unionOf, type ReadOutcome } from '../../p2p/index.ts';
 import { homeAfter, intersection, Lineage } from './lineage.ts';
 import { arrivalMark, byRank, covering, departureMark, hashOf } from './marks.ts';
 import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
@@ -43,7 +43,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     context: arrivalMark(loser.arrival),
     versions: [],
     at: ports.wallMs(),
-    fork: a.fork ?? b.fork ?? { at: a.from, context: intersection(a.context, b.context) },
+    fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : unionOf([]) },
   };
   await addMove(ports, move);
   // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.

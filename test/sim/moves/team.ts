@@ -170,7 +170,7 @@ export function textOf({ value }: { readonly value: Uint8Array | undefined }): s
 }
 
 function lineOf(put: Extract<Command, { readonly kind: 'put' }>): string {
-  const marks = [...(put.past?.upper.keys() ?? [])].filter((actor) => actor.startsWith('@'));
+  const marks = [...(put.past?.upper.keys() ?? [])].filter((actor) => /^@[<>]/.test(actor));
   const value = put.bucket === MOVES_BUCKET ? '' : textOf(put).replaceAll(/\n+(line \d+ of \w+)?/g, ' ').replaceAll(/ +/g, ' ');
   return `${put.key} ${put.writeId?.slice(0, 12)} [${marks.map((mark) => mark.slice(1, 2) + mark.slice(-4)).join()}] ${put.value ? value : 'deleted'}`;
 }
