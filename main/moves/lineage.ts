@@ -62,7 +62,12 @@ export class Lineage {
 
   /** The move that took the version's note away, if the version's writer had not seen that move. */
   departureOf(version: ReadSibling): Move | undefined {
-    return this.moves.find((move) => this.isSameNote(version.past, move.context));
+    return this.moves.find((move) => this.hasTaken(move, version.past));
+  }
+
+  /** Whether the move took away the note that has this context, without that context having seen the move. */
+  hasTaken(move: Move, context: CausalContext): boolean {
+    return partsOf(move).some((part) => this.isSameNote(context, part));
   }
 
   isSameNote(a: CausalContext, b: CausalContext): boolean {
@@ -85,8 +90,12 @@ export class Lineage {
     return this.seenBy(later)
       .filter((move) => !hasMark(earlier, departureMark(move)))
       .toSorted((a, b) => a.context.upper.size - b.context.upper.size)
-      .some((move) => move.context === earlier || this.isSameNote(earlier, move.context));
+      .some((move) => this.hasTaken(move, earlier));
   }
+}
+
+export function partsOf({ parts, context }: Move): readonly CausalContext[] {
+  return parts ?? [context];
 }
 
 export function intersection(a: CausalContext, b: CausalContext): CausalContext {

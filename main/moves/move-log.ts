@@ -27,6 +27,8 @@ export interface Move {
   readonly context: CausalContext;
   /** The dots of the versions that moved. */
   readonly versions: readonly string[];
+  /** The context of each version, if there were several. They may be different notes that met at the old key. */
+  readonly parts?: readonly CausalContext[];
   /** The mover's wall time in ms. */
   readonly at: number;
   /**
@@ -76,6 +78,7 @@ const stored = v.pipe(
         arrival: v.object({ log: v.string(), id: v.string(), depth: count }),
         context,
         versions: v.array(dot),
+        parts: v.exactOptional(v.array(context)),
         at: v.number(),
         fork: v.exactOptional(v.object({ at: name, context })),
       }),

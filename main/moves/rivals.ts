@@ -3,7 +3,7 @@
  * is moved into the other, and the note then asks which title it should keep.
  */
 import { union, unionOf, type ReadOutcome } from '../../p2p/index.ts';
-import { homeAfter, intersection, Lineage } from './lineage.ts';
+import { homeAfter, intersection, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, covering, departureMark, hashOf } from './marks.ts';
 import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
 import { DEPARTED, writeStep } from './writes.ts';
@@ -22,7 +22,7 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   let isDone = moves.every((move) => lineage.moves.includes(move) || ports.wallMs() - move.at > ABANDONED_MS);
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
-      if (lineage.isSameNote(a.context, b.context) && !(await join(ports, a, b))) isDone = false;
+      if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
   await writeLog(ports, log, moves, read.context);
   return true;

@@ -78,7 +78,7 @@ function ownVersions<Version extends ReadSibling>(
 ): readonly Version[] {
   const gone = lineage.seenBy(context);
   const left = unionOf(gone.map((move) => move.context));
-  const isLate = (version: Version): boolean => gone.some((move) => lineage.isSameNote(version.past, move.context));
+  const isLate = (version: Version): boolean => gone.some((move) => lineage.hasTaken(move, version.past));
   return versions.filter((version) => isLive(version) && !covers(left, dotOf(version.dot)) && !isLate(version));
 }
 
