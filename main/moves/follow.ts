@@ -34,7 +34,7 @@ export function needsFollowing({ siblings }: ReadOutcome): boolean {
 export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
   let read = first;
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    const state = needsFollowing(read) ? await step(ports, name, read.siblings) : 'one-note';
+    const state = needsFollowing(read) ? await step(ports, name, read) : 'one-note';
     if (state !== 'changed') return { state, read };
     read = await ports.keys.read(name);
   }
@@ -44,10 +44,11 @@ export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOu
 async function step(
   ports: MovePorts,
   name: KeyName,
-  siblings: readonly ReadSibling[],
+  read: ReadOutcome,
 ): Promise<Followed['state'] | 'changed'> {
   const { versions } = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, siblings, versions);
+  const { siblings } = read;
+  const lineage = await lineageOf(ports, name, read, versions);
   if (!lineage.isComplete) return 'waiting';
   const late = new Map<ReadSibling, Move>();
   for (const sibling of siblings) {

@@ -1,12 +1,12 @@
 /** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
 import { covers, difference, unionOf, withoutMarks } from '../../p2p/index.ts';
-import type { CausalContext, Dot, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import {
   arrivalMark,
   arrivalsIn,
   byRank,
-  covering,
+  contextOf,
   departureMark,
   departuresIn,
   dotOf,
@@ -106,12 +106,12 @@ export function intersection(a: CausalContext, b: CausalContext): CausalContext 
 export async function lineageOf(
   ports: MovePorts,
   name: KeyName,
-  siblings: readonly ReadSibling[],
+  state: KeyState,
   earlier: readonly ReadSibling[] = [],
 ): Promise<Lineage> {
-  const context = covering(siblings);
+  const context = contextOf(state);
   const log = departuresIn(context).length === 0 ? [] : await readMoves(ports, logOf(name));
-  return new Lineage(context, log, [...siblings, ...earlier]);
+  return new Lineage(context, log, [...state.siblings, ...earlier]);
 }
 
 /** The key that holds a moved note now. */
@@ -134,8 +134,8 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
   for (let hop = 0; hop < HOPS_MAX; hop += 1) {
     const { to: name, arrival } = move;
     const read = await ports.keys.read(name);
-    const context = covering(read.siblings);
-    const lineage = await lineageOf(ports, name, read.siblings);
+    const context = contextOf(read);
+    const lineage = await lineageOf(ports, name, read);
     if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
     contexts.push(context);
     isDirect &&= move.versions.length === 1;

@@ -10,7 +10,7 @@
  */
 import { createHash } from 'node:crypto';
 import { MARK_PREFIX, only, parseDot, union, unionOf } from '../../p2p/index.ts';
-import type { CausalContext, Dot, ReadSibling } from '../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 
 /** Identifies a move. `log` is the key of its record in the bucket of moves. */
@@ -92,6 +92,11 @@ export function byRank(a: Arrival, b: Arrival): number {
 /** A context that replaces exactly these versions. */
 export function covering(versions: readonly ReadSibling[]): CausalContext {
   return unionOf(versions.map((version) => union(version.past, only(dotOf(version.dot)))));
+}
+
+/** Has every mark of the key. */
+export function contextOf({ siblings, withHidden }: KeyState): CausalContext {
+  return withHidden ?? covering(siblings);
 }
 
 export function dotOf(name: string): Dot {

@@ -12,7 +12,7 @@ import {
   arrivalMark,
   arrivalsIn,
   carriedMark,
-  covering,
+  contextOf, covering,
   departureMark,
   dotOf,
   hashOf,
@@ -48,9 +48,9 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
 
 /** Whether the note at `to` came from `from`. A job asks this when it is resumed or undone. */
 export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
-  const { siblings } = await ports.keys.read(to);
-  const lineage = await lineageOf(ports, to, siblings);
-  return lineage.arrivalsOf(covering(siblings.filter(isLive))).some(({ log }) => log === logOf(from));
+  const read = await ports.keys.read(to);
+  const lineage = await lineageOf(ports, to, read);
+  return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
 }
 
 /** Late edits of a note that left this key earlier must follow that note, not this move. */
@@ -69,8 +69,8 @@ async function unfinished(
   source: ReadOutcome,
   target: ReadOutcome,
 ): Promise<Move | undefined> {
-  const here = covering(source.siblings);
-  const open = arrivalsIn(covering(target.siblings)).filter(
+  const here = contextOf(source);
+  const open = arrivalsIn(contextOf(target)).filter(
     (arrival) => arrival.log === logOf(from) && !hasMark(here, departureMark(arrival)),
   );
   if (open.length === 0) return undefined;
@@ -85,7 +85,7 @@ async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target:
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
     if (moved.length < move.versions.length) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
-    const there = covering(target.siblings);
+    const there = contextOf(target);
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move.from, one))))
       await copy(ports, move, version, '');
   }

@@ -20,7 +20,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>):
 export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadResult> {
   const [ports, name] = [movePortsOf(engine), { bucket, key }];
   const [to, otherTitle] = await Promise.all(
-    [movedTo, otherTitleOf].map((find) => find(ports, name, read.siblings).catch(() => undefined)),
+    [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
   );
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }

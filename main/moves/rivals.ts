@@ -4,7 +4,7 @@
  */
 import { union, unionOf, type ReadOutcome } from '../../p2p/index.ts';
 import { homeAfter, intersection, Lineage, partsOf } from './lineage.ts';
-import { arrivalMark, byRank, covering, departureMark, hashOf } from './marks.ts';
+import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
 import { DEPARTED, writeStep } from './writes.ts';
 
@@ -16,8 +16,8 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const { moves, isWhole } = movesIn(read);
   const from = moves[0]?.from;
   if (from === undefined) return false;
-  const { siblings, versions } = await ports.keys.history(from);
-  const lineage = new Lineage(covering(siblings), moves, [...siblings, ...versions]);
+  const history = await ports.keys.history(from);
+  const lineage = new Lineage(contextOf(history), moves, [...history.siblings, ...history.versions]);
   if (!lineage.isComplete) return false;
   let isDone = moves.every((move) => lineage.moves.includes(move) || ports.wallMs() - move.at > ABANDONED_MS);
   for (const [index, a] of lineage.moves.entries())

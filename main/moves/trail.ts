@@ -1,6 +1,6 @@
 /** Reads along moves: where a note went, which versions it had under earlier keys, and which other title it was given. */
 import { covers, unionOf } from '../../p2p/index.ts';
-import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import { homeAfter, HOPS_MAX, lineageOf, type Lineage } from './lineage.ts';
 import {
@@ -21,10 +21,11 @@ import { isDeparture, isLive, writeStep } from './writes.ts';
 export async function movedTo(
   ports: MovePorts,
   name: KeyName,
-  siblings: readonly ReadSibling[],
+  state: KeyState
 ): Promise<KeyName | undefined> {
+  const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
-  const lineage = await lineageOf(ports, name, siblings);
+  const lineage = await lineageOf(ports, name, state);
   const isLast = (move: Move): boolean => !lineage.moves.some(({ context }) => hasMark(context, departureMark(move)));
   const move = lineage.moves.find(isLast);
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
@@ -47,7 +48,7 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
   const isPlain = arrivalsIn(context).length + departuresIn(context).length === 0;
   // A vacated key keeps the history of the note that left.
   if (isPlain || siblings.every(isDeparture)) return history;
-  const lineage = await lineageOf(ports, name, siblings, history.versions);
+  const lineage = await lineageOf(ports, name, history, history.versions);
   const versions: TrailVersion[] = [...ownVersions(lineage, context, history.versions)];
   const silent = new Set(history.silent);
   let { isWhole } = history;
@@ -57,7 +58,7 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
     isWhole &&= move !== undefined;
     if (move === undefined) break;
     const old = await ports.keys.history(move.from);
-    const before = await lineageOf(ports, move.from, old.siblings, old.versions);
+    const before = await lineageOf(ports, move.from, old, old.versions);
     const moved = ownVersions(before, move.context, [...old.siblings, ...old.versions]).filter(({ dot }) =>
       covers(move.context, dotOf(dot)),
     );
@@ -86,12 +87,13 @@ function ownVersions<Version extends ReadSibling>(
 export async function otherTitleOf(
   ports: MovePorts,
   name: KeyName,
-  siblings: readonly ReadSibling[],
+  state: KeyState
 ): Promise<KeyName | undefined> {
+  const { siblings } = state;
   const context = covering(siblings);
   const questions = openQuestionsIn(context);
   if (questions.length === 0 || !siblings.some(isLive)) return undefined;
-  const gone = (await lineageOf(ports, name, siblings)).seenBy(context);
+  const gone = (await lineageOf(ports, name, state)).seenBy(context);
   const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
   const question = questions.find(({ id }) => !earlier.includes(id));
   return question && (await findMove(ports, question))?.from;

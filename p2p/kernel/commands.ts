@@ -191,10 +191,15 @@ export type MemberRefusal =
   /** This device has left its team, or was removed from it. */
   { readonly kind: 'no-team'; readonly message: string } | { readonly kind: 'not-found'; readonly message: string };
 
-export interface ReadOutcome {
+export interface KeyState {
+  readonly siblings: readonly ReadSibling[];
+  /** The key's context. Present only if retries are hidden among its siblings, whose writers may have seen more. */
+  readonly withHidden?: CausalContext;
+}
+
+export interface ReadOutcome extends KeyState {
   readonly kind: 'read';
   readonly context: string;
-  readonly siblings: readonly ReadSibling[];
   /** The siblings' latest common ancestor that any replica retains. */
   readonly base: ReadSibling | undefined;
   /** Some or all siblings share a later ancestor, so `base` is not a safe merge base. */
@@ -224,11 +229,10 @@ export interface EarlierVersion extends ReadSibling {
   readonly until?: number;
 }
 
-export interface HistoryOutcome {
+export interface HistoryOutcome extends KeyState {
   readonly kind: 'history';
   /** Covers the current siblings, which are not included in `versions`. */
   readonly context: string;
-  readonly siblings: readonly ReadSibling[];
   /** Newest first. */
   readonly versions: readonly EarlierVersion[];
   /**

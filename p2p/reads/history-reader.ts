@@ -37,7 +37,7 @@ import { HISTORY_REPLY_BYTES } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 import type { GetCoordinator } from './get-coordinator.ts';
 import type { Reading } from './get-request.ts';
-import { tokenOfReading, readSibling } from './read-outcome.ts';
+import { tokenOfReading, readSibling, stateOf } from './read-outcome.ts';
 import { originOf } from '../write-id.ts';
 
 interface Versions {
@@ -333,7 +333,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   return {
     kind: 'history',
     context: tokenOfReading(team, ref, reading),
-    siblings: distinctWrites(siblings).map(readSibling),
+    ...stateOf(reading.object),
     versions,
     unbroken: onePerWrite(gaplessPrefix(siblings, earlier, all)).length,
     replies: reading.replies.map(({ member, role }) => ({ member, role })),

@@ -3,8 +3,8 @@ import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
 import { withoutMarks } from '../causality/marks.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
-import type { StoredSibling } from '../causality/sibling.ts';
-import type { ReadOutcome, ReadSibling } from '../kernel/commands.ts';
+import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
+import type { KeyState, ReadOutcome, ReadSibling } from '../kernel/commands.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef } from '../types.ts';
@@ -16,7 +16,7 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
   return {
     kind: 'read',
     context: tokenOfReading(team, ref, reading),
-    siblings: distinctWrites(reading.object.siblings).map(readSibling),
+    ...stateOf(reading.object),
     base: base && readSibling(base.version),
     ...(base?.isOld === true && { isBaseOld: true }),
     ...(base?.rounds && {
@@ -29,6 +29,11 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
     isMaybeStale: reading.evidence < reading.needed || reading.away.length > 0 || team.departed !== undefined,
     ...(reading.away.length > 0 && { away: reading.away }),
   };
+}
+
+export function stateOf({ context, siblings }: KeyObject): KeyState {
+  const visible = distinctWrites(siblings);
+  return { siblings: visible.map(readSibling), ...(visible.length < siblings.length && { withHidden: context }) };
 }
 
 /** Empty when nothing was ever written. */
