@@ -21,7 +21,7 @@ export async function carry(
 ): Promise<'there' | 'written' | 'waiting'> {
   const home = await homeAfter(ports, move);
   if (home === undefined) return 'waiting';
-  const carried = carriedMark(move.from, edit);
+  const carried = carriedMark(move, edit);
   if (hasMark(home.passed, carried)) return 'there';
   const base = await baseOf(ports, move, edit, { earlier, home });
   const holders = holdersOf(home, move, edit, base);
@@ -54,7 +54,7 @@ async function baseOf(
   edit: ReadSibling,
   { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
 ): Promise<ReadSibling | undefined> {
-  const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move.from, version)));
+  const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move, version)));
   const shared = intersection(edit.past, union(move.context, covering(carried)));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
   // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
@@ -76,7 +76,7 @@ function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling 
   const all = home.read.siblings.filter(
     (sibling) => isLive(sibling) && sibling.dot !== edit.dot && home.lineage.hasArrival(sibling.past, home.arrival),
   );
-  const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move.from, base)));
+  const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move, base)));
   return withBase.length > 0 ? withBase : all;
 }
 

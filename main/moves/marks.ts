@@ -4,7 +4,7 @@
  *
  *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves.
  *     @>  id       departure: the note left this key
- *     @+  hash     this version of an old key was carried here
+ *     @+  hash     a move carried this version here
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
  */
@@ -53,8 +53,8 @@ export function departureMark({ id }: Pick<MoveRef, 'id'>): CausalContext {
 }
 
 /** Retries of a write have different dots but get the same mark. */
-export function carriedMark(from: KeyName, { writeId, dot, value }: ReadSibling): CausalContext {
-  return mark(CARRIED + hashOf(from.bucket, from.key, writeId === '' ? dot : writeId, value));
+export function carriedMark({ id }: Pick<MoveRef, 'id'>, { writeId, dot, value }: ReadSibling): CausalContext {
+  return mark(CARRIED + hashOf(id, writeId === '' ? dot : writeId, value));
 }
 
 export function questionMark({ log, id }: MoveRef): CausalContext {

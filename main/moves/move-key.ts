@@ -86,7 +86,7 @@ async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target:
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
     if (moved.length < move.versions.length) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const there = contextOf(target);
-    for (const version of moved.filter((one) => !hasMark(there, carriedMark(move.from, one))))
+    for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
       await copy(ports, move, version, '');
   }
   await depart(ports, move, '');
@@ -106,7 +106,7 @@ async function arrive(
 
 function copy(ports: MovePorts, move: Move, version: ReadSibling, context: string): Promise<string> {
   const arrival = arrivalMark(move.arrival);
-  const past = move.versions.length > 1 ? union(arrival, carriedMark(move.from, version)) : arrival;
+  const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, isArrival: true });
 }
 
