@@ -55,6 +55,9 @@ async function baseOf(
   { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
 ): Promise<ReadSibling | undefined> {
   const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move, version)));
+  // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
+  const isSkipped = (version: ReadSibling): boolean => move.versions.includes(version.dot) && !carried.includes(version);
+  if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
   const shared = intersection(edit.past, union(move.context, covering(carried)));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
   // A sibling that was carried to the loser's key does not descend from the copy that arrived there.

@@ -84,7 +84,6 @@ async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target:
   if (move.versions.length > 1) {
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
-    if (moved.length < move.versions.length) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const there = contextOf(target);
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
       await copy(ports, move, version, '');
