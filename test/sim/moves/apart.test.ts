@@ -1,0 +1,173 @@
+/** Two members change notes while they cannot reach each other, and one of them moves notes. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { moveKey } from '../../../main/moves/move-key.ts';
+import { keepTitle, movedTo, otherTitleOf, trailOf } from '../../../main/moves/trail.ts';
+import { isLive } from '../../../main/moves/writes.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
+import { nameOf, TITLES } from './users.ts';
+
+/** Each letter of a text is a paragraph, so that edits of different letters can be merged. */
+const spread = (letters: string): string => letters.replaceAll(/./g, '$&\n\n');
+const lettersOf = (version: { readonly value: Uint8Array | undefined }): string =>
+  isLive({ ...version, contentType: '' }) ? textOf(version).replaceAll('\n', '') : '-';
+
+class Desk {
+  readonly #team: MoveTeam;
+  readonly #name: string;
+
+  constructor(team: MoveTeam, name: string) {
+    this.#team = team;
+    this.#name = name;
+  }
+
+  get ports() {
+    return this.#team.portsOf(this.#name);
+  }
+
+  read(key: string): Promise<ReadOutcome> {
+    return this.#team.finish(this.ports.keys.read(nameOf(key)));
+  }
+
+  /** `undefined` deletes. */
+  async write(key: string, letters: string | undefined, isBlind = false): Promise<void> {
+    const context = isBlind ? '' : (await this.read(key)).context;
+    const content =
+      letters === undefined
+        ? { value: undefined, contentType: '' }
+        : { value: Buffer.from(spread(letters)), contentType: 'text/markdown' };
+    await this.#team.finish(this.ports.keys.write({ ...nameOf(key), ...content, context }));
+  }
+
+  /** Moves along a path such as `ab bc`. */
+  async move(path: string): Promise<void> {
+    for (const [from = '', to = ''] of path.split(' '))
+      await this.#team.finish(moveKey(this.ports, nameOf(from), nameOf(to)));
+  }
+}
+
+/** Starts with `a` = 123 and `b` = 789, runs `work` during a partition, and returns the live titles after it. */
+async function apart(work: (ada: Desk, ben: Desk) => Promise<void>, options: TeamOptions = {}) {
+  const team = new MoveTeam({ members: 2, exchangeIntervalMs: 2_000, ...options });
+  const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
+  await team.run(2_000);
+  await ada.write('a', '123');
+  await ada.write('b', '789');
+  const heal = team.sim.network.block([['ada', 'ben']]);
+  await work(ada, ben);
+  heal();
+  await team.run(40_000);
+  const titles: Record<string, string> = {};
+  for (const title of TITLES) {
+    const { siblings } = await ben.read(title);
+    if (siblings.some(isLive)) titles[title] = siblings.map(lettersOf).sort().join(' ');
+  }
+  return { team, ben, titles };
+}
+
+const FOLLOWED: readonly (readonly [title: string, path: string, expected: Record<string, string>])[] = [
+  ['a rename', 'ac', { b: '789', c: 'X2Y' }],
+  ['a chain of moves', 'ac cd de', { b: '789', e: 'X2Y' }],
+  ['a move back', 'ac ca', { a: 'X2Y', b: '789' }],
+  ['a swap of two titles', 'ac ba cb', { a: '789', b: 'X2Y' }],
+];
+
+for (const [title, path, expected] of FOLLOWED) {
+  test(`MV-10 an edit follows ${title}, and keeps the mover's edit`, async () => {
+    const { titles } = await apart(async (ada, ben) => {
+      await ada.write('a', 'X23');
+      await ada.move(path);
+      await ben.write('a', '12Z');
+      await ben.write('a', '12Y');
+    });
+    assert.deepEqual(titles, expected);
+  });
+}
+
+test('MV-11 an edit that clashes becomes a sibling at the new key, with the common ancestor', async () => {
+  const { titles, ben } = await apart(async (ada, other) => {
+    await ada.move('ac');
+    await ada.write('c', 'X23');
+    await other.write('a', 'Y23');
+  });
+  assert.deepEqual(titles, { b: '789', c: 'X23 Y23' });
+  assert.equal(lettersOf((await ben.read('c')).base ?? assert.fail()), '123');
+});
+
+for (const isBlind of [false, true]) {
+  test(`MV-12 a new note at the old title stays, written ${isBlind ? 'without' : 'with'} a context`, async () => {
+    const { titles, team, ben } = await apart(async (ada, other) => {
+      await ada.move('ac');
+      await ada.write('a', '456', isBlind);
+      await other.write('a', '12Y');
+    });
+    assert.deepEqual(titles, { a: '456', b: '789', c: '12Y' });
+    const history = await team.finish(ben.ports.keys.history(nameOf('a')));
+    const { versions } = await team.finish(trailOf(ben.ports, nameOf('a'), history));
+    assert.deepEqual(new Set(versions.map(lettersOf)), new Set(['456']));
+  });
+}
+
+test('MV-13 a move onto a title that was made meanwhile keeps both notes', async () => {
+  const { titles } = await apart(async (ada, ben) => {
+    await ada.move('ac');
+    await ben.write('c', '456');
+  });
+  assert.deepEqual(titles, { b: '789', c: '123 456' });
+});
+
+test('MV-13 an edit of a deleted note is not merged into the note that took its title', async () => {
+  const { titles } = await apart(async (ada, ben) => {
+    await ada.write('a', 'X89');
+    await ada.write('b', undefined);
+    await ada.move('ab');
+    await ben.write('b', '78Y');
+  });
+  assert.deepEqual(titles, { b: '78Y X89' });
+});
+
+test('MV-14 a move wins over a deletion, and an edit meets a later deletion at the new key', async () => {
+  const { titles, team, ben } = await apart(async (ada, other) => {
+    await ada.move('ac bd');
+    await ada.write('d', undefined);
+    await other.write('a', undefined);
+    await other.write('b', '78Y');
+  });
+  assert.deepEqual(titles, { c: '123', d: '- 78Y' });
+  assert.deepEqual(await team.finish(movedTo(ben.ports, nameOf('a'), await ben.read('a'))), nameOf('c'));
+});
+
+test('MV-15 two moves of one note end as one note that asks for its title', async () => {
+  const { titles, team, ben } = await apart(async (ada, other) => {
+    await ada.move('ac');
+    await ada.write('c', 'X23');
+    await other.move('ad');
+    await other.write('d', '12Y');
+  });
+  const [kept, other] = 'c' in titles ? ['c', 'd'] : ['d', 'c'];
+  assert.deepEqual(titles, { b: '789', [kept]: 'X2Y' });
+  const question = async () => team.finish(otherTitleOf(ben.ports, nameOf(kept), await ben.read(kept)));
+  assert.deepEqual(await question(), nameOf(other));
+  await team.finish(keepTitle(ben.ports, nameOf(kept)));
+  assert.equal(await question(), undefined);
+});
+
+test('MV-15 two moves to the same title ask nothing', async () => {
+  const { titles, team, ben } = await apart(async (ada, other) => {
+    await ada.write('a', 'X23');
+    await ada.move('ac');
+    await other.move('ac');
+  });
+  assert.deepEqual(titles, { b: '789', c: 'X23' });
+  assert.equal(await team.finish(otherTitleOf(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
+});
+
+test('MV-16 a bucket that people merge keeps its siblings where they arose', async () => {
+  const work = async (ada: Desk, ben: Desk): Promise<void> => {
+    await ada.move('ac');
+    await ben.write('a', '12Y');
+  };
+  const { titles } = await apart(work, { settings: { ...FOLDER, merging: 'people' } });
+  assert.deepEqual(titles, { a: '- 12Y', b: '789', c: '123' });
+});
