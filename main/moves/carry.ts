@@ -56,7 +56,8 @@ async function baseOf(
 ): Promise<ReadSibling | undefined> {
   const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move, version)));
   // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
-  const isSkipped = (version: ReadSibling): boolean => move.versions.includes(version.dot) && !carried.includes(version);
+  const isSkipped = (version: ReadSibling): boolean =>
+    move.versions.includes(version.dot) && !carried.includes(version);
   if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
   const shared = intersection(edit.past, union(move.context, covering(carried)));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);

@@ -41,11 +41,7 @@ export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOu
   return { state: 'waiting', read };
 }
 
-async function step(
-  ports: MovePorts,
-  name: KeyName,
-  read: ReadOutcome,
-): Promise<Followed['state'] | 'changed'> {
+async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
   const { versions } = await ports.keys.history(name);
   const { siblings } = read;
   const lineage = await lineageOf(ports, name, read, versions);

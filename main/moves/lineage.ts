@@ -10,6 +10,7 @@ import {
   departureMark,
   departuresIn,
   dotOf,
+  endedMark,
   hasMark,
   logOf,
   type Arrival,
@@ -52,6 +53,7 @@ export class Lineage {
   arrivalsOf(context: CausalContext): readonly Arrival[] {
     const gone = this.seenBy(context);
     return arrivalsIn(context)
+      .filter((arrival) => !hasMark(context, endedMark(arrival)))
       .filter((arrival) => !gone.some((move) => hasMark(move.context, arrivalMark(arrival))))
       .toSorted(byRank);
   }

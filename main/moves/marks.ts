@@ -4,6 +4,7 @@
  *
  *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves.
  *     @>  id       departure: the note left this key
+ *     @-  id       the note of this arrival was deleted, and another note has taken its key
  *     @+  hash     a move carried this version here
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
@@ -24,13 +25,12 @@ export interface Arrival extends MoveRef {
   readonly depth: number;
 }
 
-const [ARRIVAL, DEPARTURE, CARRIED, QUESTION, ANSWER] = ['<', '>', '+', '?', '!'].map((sign) => MARK_PREFIX + sign) as [
-  string,
-  string,
-  string,
-  string,
-  string,
-];
+const ARRIVAL = `${MARK_PREFIX}<`;
+const DEPARTURE = `${MARK_PREFIX}>`;
+const ENDED = `${MARK_PREFIX}-`;
+const CARRIED = `${MARK_PREFIX}+`;
+const QUESTION = `${MARK_PREFIX}?`;
+const ANSWER = `${MARK_PREFIX}!`;
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 const HASH_CHARS = 14;
 
@@ -50,6 +50,10 @@ export function arrivalMark({ log, id, depth }: Arrival): CausalContext {
 
 export function departureMark({ id }: Pick<MoveRef, 'id'>): CausalContext {
   return mark(DEPARTURE + id);
+}
+
+export function endedMark({ id }: Arrival): CausalContext {
+  return mark(ENDED + id);
 }
 
 /** Retries of a write have different dots but get the same mark. */

@@ -2,7 +2,7 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, union, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import { covers, union, unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -12,15 +12,17 @@ import {
   arrivalMark,
   arrivalsIn,
   carriedMark,
-  contextOf, covering,
+  contextOf,
+  covering,
   departureMark,
   dotOf,
+  endedMark,
   hashOf,
   hasMark,
   logOf,
 } from './marks.ts';
 import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
-import { DEPARTED, isLive, writeStep } from './writes.ts';
+import { DEPARTED, isDeparture, isLive, writeStep, type Step } from './writes.ts';
 
 /** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
 export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Promise<void> {
@@ -74,10 +76,11 @@ async function unfinished(
     (arrival) => arrival.log === logOf(from) && !hasMark(here, departureMark(arrival)),
   );
   if (open.length === 0) return undefined;
+  const moves = (await readMoves(ports, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
+  if (moves.length === 0 && target.siblings.some(isLive))
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
   // The old key must still descend from what moved. Its context starts again when its deletion has been collected.
-  return (await readMoves(ports, logOf(from))).find(
-    (move) => open.some(({ id }) => id === move.id) && move.versions.some((dot) => covers(here, dotOf(dot))),
-  );
+  return moves.find((move) => move.versions.some((dot) => covers(here, dotOf(dot))));
 }
 
 async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target: ReadOutcome): Promise<void> {
@@ -86,7 +89,7 @@ async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target:
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
     const there = contextOf(target);
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
-      await copy(ports, move, version, '');
+      await copy(ports, move, version, { context: '', past: unionOf([]) });
   }
   await depart(ports, move, '');
 }
@@ -99,12 +102,20 @@ async function arrive(
   { base, target }: { readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
 ): Promise<void> {
   const hasBase = versions.length > 1 && base?.value !== undefined;
-  const parent = hasBase ? await copy(ports, move, base, target.context) : target.context;
+  const deleted = target.siblings.every(isDeparture) ? [] : arrivalsIn(contextOf(target));
+  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map(endedMark));
+  const over = { context: target.context, past: ended };
+  const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
   for (const version of versions) await copy(ports, move, version, parent);
 }
 
-function copy(ports: MovePorts, move: Move, version: ReadSibling, context: string): Promise<string> {
-  const arrival = arrivalMark(move.arrival);
+function copy(
+  ports: MovePorts,
+  move: Move,
+  version: ReadSibling,
+  { context, past: over }: Required<Pick<Step, 'context' | 'past'>>,
+): Promise<string> {
+  const arrival = union(over, arrivalMark(move.arrival));
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, isArrival: true });
 }

@@ -18,11 +18,7 @@ import { readMoves, type Move, type MovePorts } from './move-log.ts';
 import { isDeparture, isLive, writeStep } from './writes.ts';
 
 /** The key of the note that last left `name`. `undefined` if no note left, or if another note has been there since. */
-export async function movedTo(
-  ports: MovePorts,
-  name: KeyName,
-  state: KeyState
-): Promise<KeyName | undefined> {
+export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
   const lineage = await lineageOf(ports, name, state);
@@ -84,11 +80,7 @@ function ownVersions<Version extends ReadSibling>(
 }
 
 /** The other key that the note was moved to at the same time, until a user has chosen between the two. */
-export async function otherTitleOf(
-  ports: MovePorts,
-  name: KeyName,
-  state: KeyState
-): Promise<KeyName | undefined> {
+export async function otherTitleOf(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   const context = covering(siblings);
   const questions = openQuestionsIn(context);

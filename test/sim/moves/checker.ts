@@ -41,7 +41,8 @@ async function stateOf(team: MoveTeam): Promise<State | string> {
   // Two copies of a note may still be waiting for the next scan of the log.
   for (const title of TITLES) {
     const log = await team.readAll({ bucket: MOVES_BUCKET, key: logOf(nameOf(title)) });
-    if (log?.siblings.length !== 1 && log?.siblings.length !== 0) return `${found}, and the log of ${title} is in conflict`;
+    if (log?.siblings.length !== 1 && log?.siblings.length !== 0)
+      return `${found}, and the log of ${title} is in conflict`;
   }
   return state;
 }
@@ -55,7 +56,11 @@ export function checkNotes(state: State, users: Users): void {
     const [id = ''] = marksIn(text);
     const lines = text.split('\n\n');
     const isOwn = lines.every((line) => line === id || line.startsWith(`${id}-`) || line.endsWith(` of ${id}`));
-    demand(isOwn && new Set(lines).size === lines.length, 'M4', () => `a text mixes notes or repeats a line: ${lines.join()}`);
+    demand(
+      isOwn && new Set(lines).size === lines.length,
+      'M4',
+      () => `a text mixes notes or repeats a line: ${lines.join()}`,
+    );
   }
   const found = doubled(state);
   demand(found === undefined, 'M2', () => found ?? '');

@@ -7,7 +7,7 @@ import { textOf, type Defect } from './team.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
 /** Each of these seeds once found a bug. */
-const REGRESSIONS = [71, 111, 207, 303, 442, 598, 755, 772];
+const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772];
 
 test(`MV-20 seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
@@ -35,7 +35,8 @@ const DEFECTS: readonly (readonly [title: string, invariant: string, defect: Def
 
 for (const [title, invariant, defect] of DEFECTS) {
   test(`MV-20 the checker notices when ${title}`, async () => {
-    for (let seed = 1; seed <= 20; seed += 1) if ((await runMoves(seed, { defect })).violation?.invariant === invariant) return;
+    for (let seed = 1; seed <= 20; seed += 1)
+      if ((await runMoves(seed, { defect })).violation?.invariant === invariant) return;
     assert.fail('no seed failed');
   });
 }

@@ -38,7 +38,11 @@ export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect'
     for (const step of drawFaults(swarm)) queue.after(step.atMs, () => active.begin(step));
     const actions = drawActions(random);
     for (let left = random.between(8, 40); left > 0; left -= 1) {
-      const [action, member, own] = [random.pick(actions), random.pick(NAMES.slice(0, swarm.members)), random.fork(`${left}`)];
+      const [action, member, own] = [
+        random.pick(actions),
+        random.pick(NAMES.slice(0, swarm.members)),
+        random.fork(`${left}`),
+      ];
       queue.after(random.between(0, swarm.safetyMs), () => team.spawn(users.perform(action, member, own)));
     }
     await team.run(swarm.safetyMs);

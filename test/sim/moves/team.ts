@@ -69,7 +69,7 @@ export class MoveTeam {
 
   async run(ms: number): Promise<void> {
     const { queue } = this.sim;
-    for (const endMs = queue.nowMs + ms; queue.nowMs < endMs; ) {
+    for (const endMs = queue.nowMs + ms; queue.nowMs < endMs;) {
       queue.runUntil(queue.nowMs + SLICE_MS);
       while (this.#hasResolved) {
         this.#hasResolved = false;
@@ -123,7 +123,8 @@ export class MoveTeam {
     if (command.kind === 'put') this.lastWriteMs = this.sim.queue.nowMs;
     return new Promise((resolve) =>
       member.execute(command, (outcome = stopped) => {
-        if (command.kind === 'put') this.#options.print?.(`${this.sim.queue.nowMs.toFixed()} ${name} ${lineOf(command)}: ${outcome.kind}`);
+        if (command.kind === 'put')
+          this.#options.print?.(`${this.sim.queue.nowMs.toFixed()} ${name} ${lineOf(command)}: ${outcome.kind}`);
         this.#hasResolved = true;
         // The retry of an overloaded request would wait on the real clock.
         resolve(outcome.kind === 'overloaded' ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 } : outcome);
@@ -148,7 +149,9 @@ export class MoveTeam {
       bucketSettings: settingsOf,
       ownersOf: (bucket, key) => {
         const team = member.node?.core.team;
-        return team?.preferenceList(team.keyRef(bucket, key)).primaries.filter((one) => team.liveness(one) === 'alive') ?? [];
+        return (
+          team?.preferenceList(team.keyRef(bucket, key)).primaries.filter((one) => team.liveness(one) === 'alive') ?? []
+        );
       },
       after: (ms, run) => {
         let isOn = true;
@@ -158,7 +161,8 @@ export class MoveTeam {
         return () => (isOn = false);
       },
       nowMs,
-      settleMoves: (key, read) => (this.#options.defect?.ignores?.(key) === true ? undefined : settleMoves(ports, key, read)),
+      settleMoves: (key, read) =>
+        this.#options.defect?.ignores?.(key) === true ? undefined : settleMoves(ports, key, read),
       failed: (error) => void (this.#failure ??= { error }),
     });
     this.#schedulers.set(name, scheduler);
@@ -171,6 +175,11 @@ export function textOf({ value }: { readonly value: Uint8Array | undefined }): s
 
 function lineOf(put: Extract<Command, { readonly kind: 'put' }>): string {
   const marks = [...(put.past?.upper.keys() ?? [])].filter((actor) => /^@[<>]/.test(actor));
-  const value = put.bucket === MOVES_BUCKET ? '' : textOf(put).replaceAll(/\n+(line \d+ of \w+)?/g, ' ').replaceAll(/ +/g, ' ');
+  const value =
+    put.bucket === MOVES_BUCKET
+      ? ''
+      : textOf(put)
+          .replaceAll(/\n+(line \d+ of \w+)?/g, ' ')
+          .replaceAll(/ +/g, ' ');
   return `${put.key} ${put.writeId?.slice(0, 12)} [${marks.map((mark) => mark.slice(1, 2) + mark.slice(-4)).join()}] ${put.value ? value : 'deleted'}`;
 }

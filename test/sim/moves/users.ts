@@ -43,7 +43,13 @@ export class Users {
       else if (action === 'edit') await this.#edit(member, one, random);
       else if (action === 'delete') await this.#delete(member, one);
       else if (action === 'move') await this.#move(member, one, third);
-      else for (const [from, to] of [[one, third], [other, one], [third, other]] as const) await this.#move(member, from, to);
+      else
+        for (const [from, to] of [
+          [one, third],
+          [other, one],
+          [third, other],
+        ] as const)
+          await this.#move(member, from, to);
     } finally {
       this.busy -= 1;
     }
@@ -94,7 +100,8 @@ export class Users {
         this.moves += 1;
         return;
       } catch (error) {
-        if (!(['NO_TEAM', 'QUORUM_UNREACHABLE', 'STORE_READ_ONLY'] as const).some((code) => hasCode(error, code))) throw error;
+        if (!(['NO_TEAM', 'QUORUM_UNREACHABLE', 'STORE_READ_ONLY'] as const).some((code) => hasCode(error, code)))
+          throw error;
         await this.#team.sleep(RETRY_MS);
       }
     }
