@@ -48,6 +48,18 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
   await depart(ports, move, source.context);
 }
 
+/** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
+export async function finishIfArrived(ports: MovePorts, move: Move): Promise<void> {
+  const [source, target] = await Promise.all([ports.keys.read(move.from), ports.keys.read(move.to)]);
+  const hasBegun = hasMark(contextOf(target), arrivalMark(move.arrival)) && descendsFrom(source, move);
+  if (hasBegun) await finish(ports, move, source, target);
+}
+
+/** The context of the old key starts again when its deletion has been collected. */
+function descendsFrom(source: ReadOutcome, { versions }: Move): boolean {
+  return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
+}
+
 /** Whether the note at `to` came from `from`. A job asks this when it is resumed or undone. */
 export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
   const read = await ports.keys.read(to);
@@ -79,8 +91,7 @@ async function unfinished(
   const moves = (await readMoves(ports, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
   if (moves.length === 0 && target.siblings.some(isLive))
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
-  // The old key must still descend from what moved. Its context starts again when its deletion has been collected.
-  return moves.find((move) => move.versions.some((dot) => covers(here, dotOf(dot))));
+  return moves.find((move) => descendsFrom(source, move));
 }
 
 async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target: ReadOutcome): Promise<void> {

@@ -5,6 +5,7 @@
 import { union, unionOf, type ReadOutcome } from '../../p2p/index.ts';
 import { homeAfter, intersection, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
+import { finishIfArrived } from './move-key.ts';
 import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
 import { DEPARTED, writeStep } from './writes.ts';
 
@@ -19,7 +20,9 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const history = await ports.keys.history(from);
   const lineage = new Lineage(contextOf(history), moves, [...history.siblings, ...history.versions]);
   if (!lineage.isComplete) return false;
-  let isDone = moves.every((move) => lineage.moves.includes(move) || ports.wallMs() - move.at > ABANDONED_MS);
+  const open = moves.filter((move) => !lineage.moves.includes(move));
+  for (const move of open) await finishIfArrived(ports, move);
+  let isDone = open.every((move) => ports.wallMs() - move.at > ABANDONED_MS);
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
