@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { HistoryResult, Job, KeyPage } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
@@ -166,6 +167,22 @@ test('MV-6 a job can be stopped, and is finished after kill -9', TIMEOUT, async 
   assert.deepEqual([ended.state, ended.failures], ['done', []]);
   assert.deepEqual([await keysIn('big/'), (await keysIn('huge')).length], [[], names.length]);
   assert.equal((await read('Big.md')).text, names.map((name) => `[${name}](huge/${name})`).join('\n'));
+});
+
+test('MV-7 a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
+  await write('Saved.md', 'text');
+  assert.equal((await move('Saved.md', 'Kept.md')).status, 200);
+  const backup = await answered(() => ada().ask('GET', '/v1/export'));
+  const other = await startMember(join(dir, 'other'), 'other', ['--create-team', 'Other']);
+  try {
+    assert.equal((await other.ask('POST', '/v1/import', { body: backup.bytes })).json().failures, 0);
+    assert.equal((await read('Kept.md', 'notes', other)).text, 'text');
+    const { keys } = (await other.ask('GET', '/v1/buckets/notes/keys?deleted=true&prefix=Saved')).json() as KeyPage;
+    assert.equal(keys[0]?.moved, true);
+    assert.equal((await move('Kept.md', 'Saved.md', false, other)).status, 200);
+  } finally {
+    await other.kill();
+  }
 });
 
 test('MV-10 a sentence that was added apart follows a rename', TIMEOUT, async () => {
