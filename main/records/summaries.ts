@@ -127,9 +127,9 @@ function firstWords(text: string, title: string): string {
 /** Strips Markdown syntax from a line. */
 function withoutMarks(line: string): string {
   return line
-    .replace(/^\s*(?:#{1,6}\s+|>\s?|(?:[-*+]|\d+[.)])\s+)*(?:\[[ xX]\]\s+)?/, '')
+    .replace(/^\s*(?:#{1,6}\s+|>\s?|(?:[-*+]|\d+[.)])\s+)*(?:\[[ xX]\]\s+|\[![\w-]+\][+-]?\s+)?/, '')
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
-    .replace(/\*\*|__|~~|`/g, '');
+    .replace(/\\([!-/:-@[-`{-~])|`([^`]+)`|==(\S(?:[^=]*\S)?)==|\*\*|__|~~|`/g, '$1$2$3');
 }
 
 function oneLine(text: string): string {

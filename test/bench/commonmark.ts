@@ -121,7 +121,8 @@ const failures = examples.flatMap((example) => {
   const difference = differenceOf(example);
   return difference === null ? [] : [{ ...example, difference }];
 });
-for (const [section, failed] of Map.groupBy(failures, (failure) => failure.section)) {
+for (const section of new Set(failures.map((failure) => failure.section))) {
+  const failed = failures.filter((failure) => failure.section === section);
   console.log(`${section}: ${failed.map(({ number }) => number).join(', ')}`);
   if (values.failures)
     for (const { number, markdown, difference } of failed)

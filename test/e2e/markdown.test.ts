@@ -82,5 +82,11 @@ test('NT-45 NT-46 typed text is shown as typed, and numbers follow in one undo s
   await page.keyboard.press('Control+End');
   await page.keyboard.press('Backspace');
   await soon(async () => assert.match(await valueOf('typed.md'), /_old\n$/));
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('Shift+End');
+  await page.keyboard.press('Control+c');
+  await page.keyboard.press('Control+End');
+  await page.keyboard.press('Control+v');
+  await soon(async () => assert.match(await valueOf('typed.md'), /\n(End.*_old)\n\1$/));
   await close(opened);
 });

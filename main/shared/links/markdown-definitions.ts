@@ -141,7 +141,7 @@ interface Part {
 
 /** Discards the opening bracket that `]` would close, unless an address follows or the label is defined. */
 function checkLinkEnd(context: InlineContext, next: number, from: number): number {
-  if (next !== CLOSING) return -1;
+  if (next !== CLOSING || !context.hasOpenLink) return -1;
   const after = context.slice(from + 1, Math.min(context.end, from + LABEL_CHARS_MAX + 3));
   if (after.startsWith('(')) return -1;
   const opening = (Reflect.get(context, 'parts') as readonly (Part | null)[]).findLast(

@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
  * Classifies a line of a note and finds the start of its text. The markers before the text (`## `, `- [ ] `, `> `) are
  * the line's lead. The formatted view replaces or hides the lead, and editing keys treat it as a unit.

@@ -85,16 +85,15 @@ class Page {
     for (const part of look.lead) this.#drawLead(part, look, isOpen);
     if (callout !== undefined && callout.from >= line.from && !this.#isIn(callout.from, callout.to - 1))
       this.#replace(callout.from, callout.to, new TextWidget(callout.label));
-    if (isFolded || (look.block === 'markup' && isLineBreak(line.text) && !this.#isIn(line.from, line.to)))
-      this.#hide(look.textFrom, line.to);
-    if ((look.block === 'rule' || look.block === 'underline') && !this.#isIn(line.from, line.to))
-      this.#hide(look.textFrom, line.to);
-    if (
-      look.block === 'code' &&
-      isFence(look, line.from, line.to) &&
-      !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0)
-    )
-      this.#hide(look.textFrom, line.to);
+    if (isFolded || this.#isHiddenSyntax(look, line)) this.#hide(look.textFrom, line.to);
+  }
+
+  /** True for a line of pure syntax, such as a rule or a code fence, while the cursor is elsewhere. */
+  #isHiddenSyntax(look: LineSyntax, { from, to, text }: Line): boolean {
+    const { block, node } = look;
+    if (block === 'code') return isFence(look, from, to) && !this.#isIn(node?.from ?? 0, node?.to ?? 0);
+    const isSyntax = block === 'rule' || block === 'underline' || (block === 'markup' && isLineBreak(text));
+    return isSyntax && !this.#isIn(from, to);
   }
 
   drawSpan(node: SyntaxNodeRef): boolean {

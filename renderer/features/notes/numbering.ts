@@ -1,9 +1,8 @@
-/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
  * Renumbers an ordered list in the transaction of the user's edit. An item that followed its predecessor's number keeps
  * following; numbers that the author chose, such as `24.` and `31.`, stay. Undo and teammates' edits renumber nothing.
  */
-import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
+import { ensureSyntaxTree } from '@codemirror/language';
 import {
   EditorState,
   MapMode,
@@ -14,7 +13,9 @@ import {
 } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 
-const PARSING_MS_MAX = 100;
+const PARSING_MS_MAX = 500;
+/** A list is renumbered at least this far beyond the cursor. */
+const LIST_CHARS_MAX = 50_000;
 
 interface Item {
   /** The range of the digits. The `.` or `)` at `to` identifies the item across an edit. */
@@ -46,10 +47,14 @@ interface Former {
 }
 
 export const numbering: Extension = EditorState.transactionFilter.of((transaction) => {
-  if (!isOwnEdit(transaction)) return transaction;
+  if (!isOwnEdit(transaction) || isWithinText(transaction)) return transaction;
   const { startState, changes } = transaction;
-  const { from, to } = surroundings(syntaxTree(startState), changes);
-  const before = listsIn(startState, syntaxTree(startState), from, to);
+  // An item beyond the parsed part would pass for a new one.
+  const parsedTo = Math.min(startState.doc.length, startState.selection.main.to + LIST_CHARS_MAX);
+  const startTree = ensureSyntaxTree(startState, parsedTo, PARSING_MS_MAX);
+  if (startTree === null) return transaction;
+  const { from, to } = surroundings(startTree, changes);
+  const before = listsIn(startState, startTree, from, to);
   if (before.length === 0) return transaction;
   const restored = transaction.state.changes(restoredStarts(before, changes));
   const { state } = restored.empty ? transaction : transaction.state.update({ changes: restored, filter: false });
@@ -71,6 +76,16 @@ export const numbering: Extension = EditorState.transactionFilter.of((transactio
 function isOwnEdit(transaction: Transaction): boolean {
   const isOwn = ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
   return transaction.docChanged && isOwn && !transaction.isUserEvent('input.type.compose');
+}
+
+/** True if every change lies after a letter in its line, and so leaves all markers and line breaks alone. */
+function isWithinText({ changes, startState: { doc } }: Transaction): boolean {
+  let isWithin = true;
+  changes.iterChanges((from, to, _fromB, _toB, inserted) => {
+    const line = doc.lineAt(from);
+    isWithin &&= to <= line.to && inserted.lines === 1 && /\p{L}/u.test(line.text.slice(0, from - line.from));
+  });
+  return isWithin;
 }
 
 /** The changed top-level blocks and their neighbours, which an edit can join to them. */

@@ -9,6 +9,7 @@ import { toWritten } from '../text/table-text.ts';
 import { isInCell } from './commands.ts';
 import { fromHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
+import { copiedText } from './typed-text.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
 import { t } from './messages.ts';
 
@@ -16,7 +17,7 @@ import { t } from './messages.ts';
 const HTML_CHARS_MAX = 4_000_000;
 const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
 
-/** This clipboard type marks the plain text as Markdown from a note, so the HTML can be ignored. */
+/** This clipboard type holds the Markdown from a note, so the HTML can be ignored. */
 const OWN = 'text/markdown';
 
 /** @param tell Shows a notice about pictures that were not pasted. */
@@ -27,7 +28,10 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       if (text === '' || event.clipboardData === null) return false;
       const page = document.createElement('div');
       page.append(...renderForPrint(text, () => null));
-      event.clipboardData.setData('text/plain', text);
+      event.clipboardData.setData(
+        'text/plain',
+        state.selection.ranges.map((range) => copiedText(state, range)).join('\n'),
+      );
       event.clipboardData.setData(OWN, text);
       event.clipboardData.setData('text/html', page.innerHTML);
       event.preventDefault();
@@ -39,6 +43,12 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const html = data?.getData('text/html') ?? '';
       const line = state.doc.lineAt(state.selection.main.from);
       const isCode = lineSyntaxOf(state, line).block === 'code';
+      // The plain text of a copy may lack the escapes of its Markdown.
+      const own = data?.getData(OWN) ?? '';
+      if (own !== '' && !own.includes('\n') && !state.readOnly && !isCode) {
+        view.dispatch(state.replaceSelection(own), { userEvent: 'input.paste', scrollIntoView: true });
+        return true;
+      }
       // Code editors add HTML with syntax colours; use their plain text.
       const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
       const isHtml = !isCode && !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;

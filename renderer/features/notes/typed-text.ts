@@ -10,13 +10,12 @@ import {
   type ChangeDesc,
   type ChangeSet,
   type Extension,
-  type Range,
   type Transaction,
 } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef, Tree } from '@lezer/common';
 
-const PARSING_MS_MAX = 100;
+const PARSING_MS_MAX = 500;
 /** Each escape changes how the rest of the line parses, so escapes are added one at a time. */
 const ROUNDS_MAX = 8;
 const SPANS: ReadonlySet<string> = new Set(['Emphasis', 'StrongEmphasis', 'Strikethrough', 'Highlight']);
@@ -28,12 +27,10 @@ const ESCAPED_UNDERLINE = /^[\s>]*\\(?=([-=])\1?[ \t]*$)/;
 const SHORT_UNDERLINE_MAX = 2;
 
 const escaping = EditorState.transactionFilter.of((transaction) => {
-  if (!isKeystroke(transaction)) return transaction;
-  const { newDoc, newSelection } = transaction;
-  const { head } = newSelection.main;
-  const line = newDoc.lineAt(head);
-  const nearby = newDoc.sliceString(newDoc.lineAt(Math.max(0, line.from - 1)).from, line.to);
-  if (!/[\\*~=-]/.test(nearby)) return transaction;
+  if (!isKeystroke(transaction) || !mayMakeMarkup(transaction)) return transaction;
+  const { startState, newDoc } = transaction;
+  const before = ensureSyntaxTree(startState, startState.doc.lineAt(startState.selection.main.to).to, PARSING_MS_MAX);
+  if (before === null) return transaction;
   let { state } = transaction;
   let added = state.changes();
   const apply = (changes: ChangeSet): void => {
@@ -41,10 +38,10 @@ const escaping = EditorState.transactionFilter.of((transaction) => {
     ({ state } = state.update({ changes, filter: false }));
   };
   // The line may have become a list item or plain text. If it is still an underline, it is escaped again below.
-  const underline = escapedUnderline(transaction);
+  const underline = escapedUnderline(transaction, before);
   if (underline !== null) apply(state.changes({ from: underline, to: underline + 1 }));
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    const places = accidentAt(transaction, state, added);
+    const places = accidentAt(transaction, before, state, added);
     if (places.length === 0) break;
     apply(state.changes(places.map((from) => ({ from, insert: '\\' }))));
   }
@@ -59,13 +56,22 @@ function isKeystroke(transaction: Transaction): boolean {
   return transaction.docChanged && (isTyping || isDeleting);
 }
 
+/** Spares most keystrokes the comparison of syntax trees. */
+function mayMakeMarkup({ newDoc, newSelection }: Transaction): boolean {
+  const { head } = newSelection.main;
+  const line = newDoc.lineAt(head);
+  const hasBackslash = newDoc.sliceString(Math.max(0, line.from - 2), line.to).includes('\\');
+  const isAtMarker = /[*~=]/.test(newDoc.sliceString(Math.max(0, head - 1), head));
+  return hasBackslash || isAtMarker || /^[\s>]*[-=]+\s*$/.test(line.text);
+}
+
 /** The new offset of the backslash, if the edited line was an escaped underline and has kept its dash. */
-function escapedUnderline({ startState, changes, newDoc, newSelection }: Transaction): number | null {
+function escapedUnderline({ startState, changes, newDoc, newSelection }: Transaction, before: Tree): number | null {
   const line = startState.doc.lineAt(startState.selection.main.head);
   const length = ESCAPED_UNDERLINE.exec(line.text)?.[0].length;
   if (length === undefined) return null;
   const at = line.from + length - 1;
-  if (syntaxTree(startState).resolveInner(at, 1).name !== 'Escape') return null;
+  if (before.resolveInner(at, 1).name !== 'Escape') return null;
   const now = changes.mapPos(at, 1);
   const isKept = newDoc.sliceString(now, now + 2) === startState.sliceDoc(at, at + 2);
   const { head } = newSelection.main;
@@ -88,14 +94,14 @@ function typedRange({ changes }: Transaction, added: ChangeDesc): Span {
  * The offsets that need a backslash to undo the first markup that the keystroke made by accident.
  * @param state The state after the keystroke and the escapes in `added`.
  */
-function accidentAt(transaction: Transaction, state: EditorState, added: ChangeSet): readonly number[] {
+function accidentAt(transaction: Transaction, before: Tree, state: EditorState, added: ChangeSet): readonly number[] {
   const { doc } = state;
   const typed = typedRange(transaction, added);
   const changes = transaction.changes.compose(added);
   const tree = ensureSyntaxTree(state, doc.lineAt(typed.to).to, PARSING_MS_MAX);
   if (tree === null) return [];
   const isNew = ({ name, from }: SyntaxNodeRef): boolean => {
-    const old = syntaxTree(transaction.startState).resolveInner(changes.invertedDesc.mapPos(from, 1), 1);
+    const old = before.resolveInner(changes.invertedDesc.mapPos(from, 1), 1);
     return old.name !== name || changes.mapPos(old.from, 1) !== from;
   };
   const deliberate = new Set<number>();
@@ -144,20 +150,32 @@ function isInOpenLiteral({ doc }: EditorState, tree: Tree, at: number): boolean 
   });
 }
 
+/** The offsets of the escapes that the page shows as one character. */
+function escapesIn(state: EditorState, { from, to }: Span): readonly number[] {
+  const found: number[] = [];
+  syntaxTree(state).iterate({
+    from,
+    to,
+    enter(node) {
+      if (node.name === 'Escape' && node.from >= from && node.to <= to) found.push(node.from);
+      return node.name !== 'Table';
+    },
+  });
+  return found;
+}
+
+/** The selected text for other programs. Within one line it has no escapes, so that a copied path still works. */
+export function copiedText(state: EditorState, range: Span): string {
+  const escapes = range.to <= state.doc.lineAt(range.from).to ? escapesIn(state, range) : [];
+  const starts = [range.from, ...escapes.map((at) => at + 1)];
+  return starts.map((from, index) => state.sliceDoc(from, escapes[index] ?? range.to)).join('');
+}
+
 const ATOM = Decoration.mark({});
 
 /** The cursor and Backspace treat an escape as one character, since its backslash is hidden. */
-const wholeEscapes = EditorView.atomicRanges.of(({ state, viewport }) => {
-  const found: Range<Decoration>[] = [];
-  syntaxTree(state).iterate({
-    from: viewport.from,
-    to: viewport.to,
-    enter({ name, from, to }) {
-      if (name === 'Escape') found.push(ATOM.range(from, to));
-      return name !== 'Table';
-    },
-  });
-  return RangeSet.of(found);
-});
+const wholeEscapes = EditorView.atomicRanges.of(({ state, viewport }) =>
+  RangeSet.of(escapesIn(state, viewport).map((at) => ATOM.range(at, at + 2))),
+);
 
 export const typedText: Extension = [escaping, wholeEscapes];

@@ -13,6 +13,7 @@ test('WN-160 a note shows its first words without its title', () => {
   );
   assert.equal(markdown('---\naliases: [Toolbox]\n---\nTwo saws.'), 'Two saws.');
   assert.equal(markdown('---\n\n- [ ] Lamp\n'), 'Lamp');
+  assert.equal(markdown('> [!tip] ==Wet== 2\\*4*8 `a\\_b` c == d'), 'Wet 2*4*8 a\\_b c == d');
   assert.equal(markdown('\n\n'), '');
   assert.ok(markdown('x'.repeat(5_000)).length <= 140);
 });

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { EditorState } from '@codemirror/state';
 import fc from 'fast-check';
 import { typedRule } from '../../../../../renderer/features/notes/page-keys.ts';
-import { typedText } from '../../../../../renderer/features/notes/typed-text.ts';
+import { copiedText, typedText } from '../../../../../renderer/features/notes/typed-text.ts';
 import { noteState, parsed } from './notes.ts';
 import { glyphsOf } from './page-glyphs.ts';
 
@@ -88,4 +88,13 @@ test('NT-45 stored and pasted text keeps its meaning', () => {
   assert.equal(typed(' ', 'Title\n-|'), 'Title\n- ');
   const state = noteState('|', typedText);
   assert.equal(state.update(state.replaceSelection('2*4*8'), { userEvent: 'input.paste' }).newDoc.toString(), '2*4*8');
+});
+
+test('NT-45 text copied from one line has no escapes', () => {
+  const copied = (marked: string): string => {
+    const state = noteState(marked);
+    return copiedText(state, state.selection.main);
+  };
+  assert.equal(copied('At |\\\\\\server\\\\_old `\\_`|.'), '\\\\server\\_old `\\_`');
+  assert.equal(copied('|a\n\\-|'), 'a\n\\-');
 });
