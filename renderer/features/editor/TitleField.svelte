@@ -80,8 +80,8 @@
 {#if typed === null}
   <h2 title={visible(entry.key)}>
     {#if canRename}<button type="button" title={t('renameHint')} data-testid="title" onclick={() => void begin()}>
-        {visible(entry.key)}
-      </button>{:else}{visible(entry.key)}{/if}
+        <span>{visible(entry.key)}</span>
+      </button>{:else}<span>{visible(entry.key)}</span>{/if}
   </h2>
 {:else}
   <input
@@ -105,20 +105,35 @@
     font-weight: var(--weight-strong);
   }
   h2 {
+    min-width: 0;
+  }
+  span {
+    --lines: 2;
+    display: -webkit-box;
     overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines);
+    line-clamp: var(--lines);
+  }
+  /* A low window needs its height for the text. */
+  :global([data-keyboard]) span {
+    --lines: 1;
+  }
+  @media (max-height: 30rem) {
+    span {
+      --lines: 1;
+    }
   }
   button {
     display: block;
-    overflow: hidden;
     max-width: 100%;
     padding: 0;
     border: 0;
     border-radius: var(--radius-s);
     background: none;
     font: inherit;
-    text-overflow: ellipsis;
+    text-align: start;
     cursor: text;
   }
   button:hover {
