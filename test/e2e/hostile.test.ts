@@ -262,7 +262,7 @@ test('WN-10 the conflict list and every kind of merge show payloads as text', TI
       .getByTestId('merge-key')
       .filter({ hasText: `${kind} exe.⟨U+202E⟩fdp` })
       .waitFor();
-    await page.getByTestId('merge-preview').waitFor();
+    await page.getByTestId(kind === 'deleted' ? 'merge-edited' : 'merge-preview').waitFor();
     if (kind === 'fields') await screenshotThemes(page, 'hostile-merge');
     await calm(`merging ${kind}`);
     await page.keyboard.press('v');

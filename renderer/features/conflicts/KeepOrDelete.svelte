@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Asks whether to keep a key that one person deleted while another edited it. */
   import { cellOf, type Decision } from '../../../main/shared/merge/decision.ts';
+  import { visible } from '../../../main/shared/visible.ts';
   import { writersShort } from '../../client/writer.ts';
   import Button from '../../ui/Button.svelte';
   import BytesShown from './BinaryPreview.svelte';
@@ -66,7 +67,7 @@
     {@const base = model.base?.deleted === false ? model.base : undefined}
     <div class="text" data-testid="merge-edited">
       {#if model.kind === 'binary'}
-        <BytesShown column={merge.onlyEdit} name={merge.name.key} against={undefined} />
+        <BytesShown column={merge.onlyEdit} name={visible(merge.name.key)} against={undefined} />
       {:else}
         <ValueText cell={textOf(merge.onlyEdit)} against={base && textOf(base)} />
       {/if}
