@@ -1,7 +1,7 @@
 /** Calls that move, duplicate and delete keys and folders. */
 import * as v from 'valibot';
-import { ApiError } from '../contract/api-error.ts';
-import type { KeyName } from '../contract/index.ts';
+import { ApiError, DISK_REFUSES_WRITES } from '../contract/api-error.ts';
+import type { Job, KeyName } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
 import { toKey } from '../formats/names.ts';
 import { bucket, flag, hexId, keyName, list, noParams, prefix } from '../formats/schemas.ts';
@@ -49,16 +49,19 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   startMove: {
     params: v.strictObject({ items: list(moveItem, ITEMS_MAX) }),
     http: { method: 'POST', path: '/v1/moves' },
+    phone: withoutPaths,
     handle: (host, { items }) => host.session.jobs.startMove(items),
   },
   startDeletion: {
     params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
     http: { method: 'POST', path: '/v1/deletions' },
+    phone: withoutPaths,
     handle: (host, { items }) => host.session.jobs.startDeletion(items),
   },
   jobs: {
     params: noParams,
     http: { method: 'GET', path: '/v1/jobs' },
+    phone: ({ jobs }) => ({ jobs: jobs.map(withoutPaths) }),
     handle: (host) => ({ jobs: host.session.jobs.all() }),
   },
   awaitJob: {
@@ -69,16 +72,19 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   stopJob: {
     params: job,
     http: { method: 'POST', path: '/v1/jobs/:id/stop', query: {} },
+    phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.stop(id),
   },
   undoJob: {
     params: job,
     http: { method: 'POST', path: '/v1/jobs/:id/undo', query: {} },
+    phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.undo(id),
   },
   duplicate: {
     params: v.strictObject(keyName),
     http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/duplicate', query: {} },
+    phone: true,
     handle: (host, name) => duplicate(host.session.moves, name),
   },
   keepTitle: {
@@ -90,6 +96,15 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     },
   },
 });
+
+/** Removes the file paths from a job's disk errors, for a phone. */
+export function withoutPaths(whole: Job): Job {
+  const failures = whole.failures.map((failure) => {
+    const { bucket, key, code } = failure;
+    return code === 'STORE_READ_ONLY' ? { bucket, key, code, message: DISK_REFUSES_WRITES } : failure;
+  });
+  return { ...whole, failures };
+}
 
 /** Takes a name that was never used, so that the copy does not continue the history of a deleted note. */
 async function duplicate({ keys }: MovePorts, name: KeyName): Promise<KeyName> {

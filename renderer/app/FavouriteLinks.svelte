@@ -4,8 +4,8 @@
   import type { KeyName } from '../../main/contract/index.ts';
   import { isSameKey } from '../../main/shared/same-key.ts';
   import { visible } from '../../main/shared/visible.ts';
-  import { parentOf } from '../client/key-tree.ts';
   import { getApp } from '../context/app.svelte.ts';
+  import { titleOf } from '../context/movable.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { getFavourites } from '../features/folders/favourites.svelte.ts';
   import KeyMenu from '../features/folders/KeyMenu.svelte';
@@ -23,7 +23,6 @@
     if (route.screen !== 'keys' || route.bucket === undefined || route.key === undefined) return null;
     return { bucket: route.bucket, key: route.key };
   });
-  const titleOf = ({ key }: KeyName): string => visible(key.slice(parentOf(key).length));
 
   function pick(target: Element): boolean {
     picked = favourites.all.filter((_name, index) => list?.children[index]?.contains(target));
@@ -38,7 +37,7 @@
       {
         id: 'favourite',
         label: t(isFavourite ? 'removeFavourite' : 'addFavourite'),
-        detail: titleOf(name),
+        detail: visible(titleOf(name)),
         run: () => favourites.set([name], !isFavourite),
       },
     ]);
@@ -47,7 +46,7 @@
     app.actions.offer(
       favourites.all.map((name) => ({
         id: `favourite:${hrefOf({ screen: 'keys', ...name })}`,
-        label: titleOf(name),
+        label: visible(titleOf(name)),
         detail: t('favourites'),
         run: () => app.router.go({ screen: 'keys', ...name }),
       })),
@@ -66,7 +65,7 @@
         {#each favourites.all as name (hrefOf({ screen: 'keys', ...name }))}
           <NavLink
             href={hrefOf({ screen: 'keys', ...name })}
-            label={titleOf(name)}
+            label={visible(titleOf(name))}
             current={open !== null && isSameKey(open, name)}
             quiet
             testid="favourite"

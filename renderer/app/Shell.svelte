@@ -6,7 +6,7 @@
   import Later from '../ui/Lazy.svelte';
   import { getPanes } from '../context/panes.svelte.ts';
   import FileDrop from '../features/files/FileDrop.svelte';
-  import MoveProgress from '../features/folders/MoveProgress.svelte';
+  import JobProgress from '../features/folders/JobProgress.svelte';
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
   import UploadList from '../features/files/UploadList.svelte';
   import Banners from './Banners.svelte';
@@ -38,6 +38,7 @@
 
   /** These dialogs are rarely opened, so they load lazily. */
   const moving = () => import('../features/folders/MoveDialog.svelte');
+  const deleting = () => import('../features/folders/DeleteItemsDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
   const importing = () => import('../features/transfer/ImportDialog.svelte');
   const help = () => import('./help/HelpDialog.svelte');
@@ -58,15 +59,15 @@
   <div class="screen">
     <Banners />
     <main>{@render children()}</main>
-    <MoveProgress />
+    <JobProgress />
     <UploadList />
   </div>
 </div>
 
-{#if app.moves.dialogItem !== null}
-  {@const what = app.moves.dialogItem}
-  <Later load={moving}>
-    {#snippet children(MoveDialog)}<MoveDialog {what} />{/snippet}
+{#if app.moves.dialog !== null}
+  {@const { kind, items } = app.moves.dialog}
+  <Later load={kind === 'move' ? moving : deleting}>
+    {#snippet children(ItemsDialog)}<ItemsDialog {items} />{/snippet}
   </Later>
 {/if}
 {#if app.overlays.open === 'palette'}

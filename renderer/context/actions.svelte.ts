@@ -1,5 +1,4 @@
 /** Actions that the open views register for the palette, so that everything works without a pointer. */
-import { untrack } from 'svelte';
 
 export interface Action {
   readonly id: string;
@@ -12,6 +11,8 @@ export interface Action {
 }
 
 export class Actions {
+  /** The source of `#offers`. An effect's teardown reads the old value of reactive state, and would lose newer offers. */
+  #registered: readonly (readonly Action[])[] = [];
   #offers = $state.raw<readonly (readonly Action[])[]>([]);
 
   /** The available actions, those of the most recently opened view first. */
@@ -21,8 +22,10 @@ export class Actions {
 
   /** Registers actions and returns a function that removes them. Call it from a view's `$effect`. */
   offer(actions: readonly Action[]): () => void {
-    untrack(() => (this.#offers = [actions, ...this.#offers]));
-    return () => untrack(() => (this.#offers = this.#offers.filter((one) => one !== actions)));
+    this.#offers = this.#registered = [actions, ...this.#registered];
+    return () => {
+      this.#offers = this.#registered = this.#registered.filter((one) => one !== actions);
+    };
   }
 
   /** Runs the open view's `print` action, which prints all of its content. Without one, prints the page. */

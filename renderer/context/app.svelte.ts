@@ -200,6 +200,7 @@ export class App {
     if (this.status?.team === null) return;
     const team = hadNoTeam ? Promise.resolve() : this.refreshTeam();
     void team.then(() => this.#refreshed('all'));
+    void this.moves.refresh();
     await Promise.all([team, this.refreshBuckets(), this.refreshConflicts()]);
   }
 
@@ -275,6 +276,7 @@ export class App {
   }
 
   #onEvent(event: ApiEvent): void {
+    this.moves.onEvent(event);
     if (isChange(event) || event.type === 'missed') {
       this.firstPage.drop();
       this.readAhead.drop();

@@ -20,20 +20,20 @@ export const t = translator('context', {
 
   undo: 'Undo',
 
-  moveBusy: 'Other notes are being moved. Try again in a moment.',
-  recordsMoved: `{ $count ->
-    [one] 1 record is in { $folder } now.
-   *[other] { $count } records are in { $folder } now.
+  movedOne: '{ $title } is in { $folder } now.',
+  movedMany: '{ $count } items are in { $folder } now.',
+  deletedOne: 'Deleted { $title }',
+  deletedMany: `{ $count ->
+    [one] Deleted 1 item
+   *[other] Deleted { $count } items
   }`,
   renamed: '{ $from } is now { $to }.',
   moveUnsaved: 'What is typed in { $title } is not saved yet, so it keeps its title for now.',
-  moveIntoItself: 'A folder cannot go into itself.',
-  movePartial: 'Some of this folder is on devices that are away. Move it when they are back.',
-  folderEmpty: 'There is nothing in this folder.',
   folderExists: 'There is a folder of that name. Choose another one.',
-  partlyMoved: '{ $moved } moved, { $stayed } stayed.',
+  partlyMoved: '{ $done } moved, { $stayed } stayed.',
+  partlyDeleted: '{ $done } deleted, { $stayed } stayed.',
+  partlyUndone: '{ $done } are back, { $stayed } are not.',
   undoFailed: 'Could not take it back',
-  partlyUndone: '{ $undone } are back, { $stayed } are not',
   linksUpdated: `{ $count ->
     [one] The links in one note follow.
    *[other] The links in { $count } notes follow.
@@ -41,9 +41,4 @@ export const t = translator('context', {
   linksMaybeStale: 'Some links may still have the old name.',
   renamedByOther: '{ $person } renamed { $from }: it is { $to } now.',
   movedByOther: '{ $person } moved { $from }: it is { $to } in { $folder } now.',
-
-  moveSourceGone: 'It is not there any more: somebody deleted or renamed it.',
-  titleTaken: 'That title is taken. Choose another one.',
-  mergeBeforeMove: 'It waits to be merged, and { $folder } keeps only the later of two edits. Merge it first.',
-  oldTitleRemains: 'It is there under both titles, because the old one could not be deleted. Try it again.',
 });

@@ -23,3 +23,13 @@ export function canMoveInto(items: readonly Movable[], folder: KeyName): boolean
   if (items.some((item) => item.isFolder && contains(item, folder))) return false;
   return items.some((item) => item.bucket !== folder.bucket || item.key !== nameIn(folder, item).key);
 }
+
+/** The last segment of the key, or the name of a whole bucket. */
+export function titleOf({ bucket, key }: KeyName): string {
+  return key === '' ? bucket : key.slice(parentOf(key).length).replace(/\/$/, '');
+}
+
+/** A folder's bucket and prefix, for display. */
+export function pathOf({ bucket, key }: KeyName): string {
+  return `${bucket}/${key}`.replace(/\/$/, '');
+}

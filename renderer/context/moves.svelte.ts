@@ -1,23 +1,18 @@
-/** Renames and moves records and folders, updates the links to them, and offers an undo. */
-import type { KeyName, Params } from '../../main/contract/index.ts';
+/**
+ * Starts the member's moves and deletions, and does the window's part in them: it saves unsaved typing first, keeps the
+ * open note open, and offers an undo.
+ */
+import type { ApiEvent, Job, JobRequest, KeyName, MoveItem } from '../../main/contract/index.ts';
+import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
-import { moveWithAttachments } from './move-attachments.ts';
 import { messageOf, type Client } from '../client/client.ts';
-import { eachLimit } from '../../main/shared/each-limit.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
-import { CONCURRENCY, relinkMoved, type MovedAttachments, type Moved } from './relink-moved.ts';
-import { copyRecord, moveRecord } from './move-record.ts';
-import { nameIn } from './movable.ts';
+import { failureOf, isComplete, outcomeOf } from './job-text.ts';
+import { Jobs } from './jobs.svelte.ts';
+import { contains, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
-
-/** A record or, with `isFolder`, all keys that start with `key`. An empty `key` then means the whole bucket. */
-export interface Movable extends KeyName {
-  readonly isFolder: boolean;
-  /** Records to move to another folder under their current titles. If set, `key` is ignored. */
-  readonly keys?: readonly string[];
-}
 
 /** A text that is open, or was closed with unsaved changes. */
 export interface OpenText extends KeyName {
@@ -32,51 +27,70 @@ interface MovePorts {
   readonly router: Pick<Router, 'route' | 'replace'>;
   readonly beginBucket: (bucket: string) => Promise<void>;
   readonly refreshBuckets: () => Promise<void>;
-  readonly createdFolders: Pick<CreatedFolders, 'all' | 'rename'>;
+  readonly createdFolders: Pick<CreatedFolders, 'all' | 'create' | 'forget' | 'rename'>;
 }
-interface FolderNames {
-  readonly from: string;
-  readonly to: string;
+
+interface MoveDialog {
+  readonly kind: 'move' | 'deletion';
+  readonly items: readonly Movable[];
 }
 
 type Announce = (kind: 'success' | 'info' | 'error', message: string, undo?: () => void) => void;
-
-const PAGE_ROWS = 1_000;
 
 export class Moves {
   readonly #app: MovePorts;
   readonly #announce: Announce;
   readonly #texts = new Set<OpenText>();
-  #isStopped = false;
-  /** The item that the move dialog is open for. */
-  dialogItem = $state.raw<Movable | null>(null);
+  readonly jobs: Jobs;
+  dialog = $state.raw<MoveDialog | null>(null);
+  /** The reason why the last `move`, `moveInto` or `delete` failed. */
   error = $state<string | null>(null);
-  /** `null` when idle. A move of several records runs in the background. */
-  progress = $state.raw<{ readonly done: number; readonly of: number } | null>(null);
 
-  #moving = $state.raw<Movable | null>(null);
+  /** For each job of this window, the items that it takes away. */
+  #leaving = $state.raw<readonly (readonly Movable[])[]>([]);
   /** The open record that a teammate renamed, and the identity that its editor keeps. */
   #followed = $state.raw<{ readonly id: string; readonly place: string } | null>(null);
-  /** The records that an undo is moving back. */
-  #undoing = $state.raw<readonly KeyName[]>([]);
+  /** The explicitly created folders that this window deleted. An undo creates them again. */
+  readonly #deletedFolders = new Set<string>();
+  #hasResumed = false;
 
   constructor(app: MovePorts, announce: Announce) {
     this.#app = app;
     this.#announce = announce;
+    this.jobs = new Jobs({ jobs: (params) => app.client.jobs(params) });
+  }
+
+  /** Fetches the member's jobs. The first call takes over the running ones, which a reload may have left behind. */
+  async refresh(): Promise<void> {
+    await this.jobs.refresh();
+    if (this.#hasResumed || this.#leaving.length > 0) return;
+    this.#hasResumed = true;
+    for (const job of this.jobs.running)
+      void this.#run(sourcesOf(job), () => Promise.resolve(job)).catch((error: unknown) =>
+        this.#announce('error', messageOf(error)),
+      );
+  }
+
+  onEvent(event: ApiEvent): void {
+    if (event.type === 'job') this.jobs.update(event.job);
+    else if (event.type === 'delete' && this.#isOpen(event) && this.isMoving(event)) void this.#stayOpen(event);
   }
 
   openDialog(what: Movable): void {
-    this.error = null;
-    this.dialogItem = what;
+    this.askFor('move', [what]);
+  }
+
+  askFor(kind: MoveDialog['kind'], items: readonly Movable[]): void {
+    [this.error, this.dialog] = [null, items.length === 0 ? null : { kind, items }];
   }
 
   cancel(): void {
-    this.dialogItem = null;
+    this.dialog = null;
   }
 
-  /** Stops the running move. Records that have already moved stay moved. */
-  stop(): void {
-    this.#isStopped = true;
+  /** Stops a job. Keys that it has moved or deleted stay so. */
+  stop({ id }: Job): void {
+    this.#app.client.stopJob({ id }).catch((error: unknown) => this.#announce('error', messageOf(error)));
   }
 
   /** Registers a text to be saved before it moves. Returns a function that unregisters it. */
@@ -85,248 +99,203 @@ export class Moves {
     return () => void this.#texts.delete(text);
   }
 
-  isMoving({ bucket, key }: KeyName): boolean {
-    if (this.#undoing.some((one) => isSameKey(one, { bucket, key }))) return true;
-    const what = this.#moving;
-    if (what?.keys !== undefined) return what.bucket === bucket && what.keys.includes(key);
-    return what?.bucket === bucket && (what.isFolder ? key.startsWith(what.key) : key === what.key);
+  /** Whether a job of this window is moving or deleting the key. */
+  isMoving(name: KeyName): boolean {
+    return this.#leaving.some((items) => items.some((item) => contains(item, name)));
   }
 
-  /**
-   * @param typed The destination. It is normalized to NFC, as members store names.
-   * @returns Whether the move succeeded.
-   */
-  async move(what: Movable, typed: KeyName): Promise<boolean> {
-    const to = { bucket: typed.bucket.normalize('NFC'), key: typed.key.normalize('NFC') };
-    if (this.progress !== null) {
-      this.error = t('moveBusy');
-      return false;
-    }
-    [this.error, this.#isStopped, this.progress, this.#moving] = [null, false, { done: 0, of: 1 }, what];
+  /** Resolves when the move has ended. Returns false, and sets `error`, if nothing could be moved. */
+  move(what: Movable, to: KeyName): Promise<boolean> {
+    return this.#move([itemOf(what, to)]);
+  }
+
+  /** Like `move`, but the items keep their titles. Without an open dialog, an error is announced. */
+  async moveInto(items: readonly Movable[], folder: KeyName): Promise<boolean> {
+    const hasDialog = this.dialog !== null;
+    const isMoved = await this.#move(items.map((item) => itemOf(item, nameIn(folder, item))));
+    if (!isMoved && !hasDialog && this.error !== null) this.#announce('error', this.error);
+    return isMoved;
+  }
+
+  /** Resolves when the deletion has ended. Returns false, and sets `error`, if nothing could be deleted. */
+  delete(items: readonly Movable[]): Promise<boolean> {
+    return this.#attempt(items, async () => {
+      // A text that cannot be saved stays a draft.
+      await this.#unsavedIn(items);
+      return this.#app.client.startDeletion({
+        items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
+      });
+    });
+  }
+
+  async undo(job: Job): Promise<void> {
+    const items = job.kind === 'move' ? job.items.map(({ to, folder }) => ({ ...to, isFolder: folder === true })) : [];
     try {
-      if (what.bucket === to.bucket && (what.keys !== undefined || what.key === to.key)) return true;
-      // Save first, or pending changes would be saved under the old title after the move.
-      await this.#saveOpenTexts();
-      const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
-      const moves =
-        keys ??
-        (what.isFolder ? await this.#movesInFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
-      if (what.bucket !== to.bucket) await this.#prepare(what, to.bucket);
-      const isWhole = what.isFolder && what.key === '';
-      const message =
-        keys !== undefined
-          ? t('recordsMoved', { count: keys.length, folder: visible(to.bucket) })
-          : t('renamed', {
-              from: visible(isWhole ? what.bucket : what.key),
-              to: visible(isWhole ? to.bucket : to.key),
-            });
-      // Moving a folder moves its attachments anyway.
-      const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#moveWithAttachments(one);
-      await this.#run(moves, move, { message, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
-      this.#closeDialog();
-      return true;
+      await this.#run(items, async () => {
+        await this.#saveBeforeMove(items);
+        return this.#app.client.undoJob({ id: job.id });
+      });
     } catch (error) {
-      const why = messageOf(error);
-      if (this.dialogItem === null || this.dialogItem === what) this.error = why;
-      if (this.progress.of > 1) this.#announce('error', why);
-      return false;
-    } finally {
-      [this.progress, this.#moving] = [null, null];
-      void this.#app.refreshBuckets();
+      this.#announce('error', undoError(error), this.jobs.isUndone(job) ? undefined : () => void this.undo(job));
     }
-  }
-
-  async moveInto(items: readonly Movable[], folder: KeyName): Promise<void> {
-    for (const item of items)
-      if (!(await this.move(item, nameIn(folder, item)))) this.#announce('error', this.error ?? '');
-  }
-
-  /** Leaves the dialog open if it has since been opened for another item. */
-  #closeDialog(): void {
-    if (this.dialogItem === this.#moving) this.dialogItem = null;
   }
 
   /** Saves this window's pending changes to a record. */
-  async settle({ bucket, key }: KeyName): Promise<void> {
-    for (const text of this.#texts) if (text.bucket === bucket && text.key === key) await text.settle();
+  async settle(name: KeyName): Promise<void> {
+    await this.#unsavedIn([{ bucket: name.bucket, key: name.key, isFolder: false }]);
   }
 
   /** Stops saving a deleted record, because a later save would recreate it. */
-  abandon({ bucket, key }: KeyName): void {
-    for (const text of this.#texts) if (text.bucket === bucket && text.key === key) text.abandon();
+  abandon(name: KeyName): void {
+    for (const text of this.#texts) if (isSameKey(text, name)) text.abandon();
   }
 
-  async #saveOpenTexts(): Promise<void> {
-    for (const text of this.#texts) {
-      if (this.isMoving(text) && !(await text.settle()))
-        throw new Error(t('moveUnsaved', { title: visible(text.key) }));
+  #move(all: readonly MoveItem[]): Promise<boolean> {
+    const items = all.filter(({ from, to }) => !isSameKey(from, to));
+    const [first] = items;
+    if (first === undefined) {
+      this.dialog = null;
+      return Promise.resolve(true);
     }
-  }
-
-  async #movesInFolder({ bucket, key: prefix }: KeyName, to: KeyName): Promise<readonly Moved[]> {
-    if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error(t('moveIntoItself'));
-    const found: Moved[] = [];
-    for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
-      const page = await this.#app.client.keys({
-        bucket,
-        limit: PAGE_ROWS,
-        ...(prefix !== '' && { prefix }),
-        ...(after !== undefined && { after }),
-      });
-      if ((page.partial ?? []).length > 0) throw new Error(t('movePartial'));
-      found.push(
-        ...page.keys.map(({ key }) => ({
-          from: { bucket, key },
-          to: { bucket: to.bucket, key: to.key + key.slice(prefix.length) },
-        })),
-      );
-      after = page.next;
-    }
-    if (found.length === 0 && (prefix !== '' || !this.#app.createdFolders.all.includes(bucket)))
-      throw new Error(t('folderEmpty'));
-    return found;
-  }
-
-  /** Creates the destination bucket. Renaming a whole bucket copies its settings; other moves use the destination's. */
-  async #prepare({ bucket, key, isFolder }: Movable, into: string): Promise<void> {
-    await this.#app.refreshBuckets();
-    if (!isFolder || key !== '') return this.#app.beginBucket(into);
-    const { keys: there } = await this.#app.client.keys({ bucket: into, limit: 1 });
-    if (there.length > 0) throw new Error(t('folderExists'));
-    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await this.#app.client.getBucket({
-      bucket,
+    const sources = sourcesOf({ kind: 'move', items });
+    const { from, to } = first;
+    return this.#attempt(sources, async () => {
+      await this.#saveBeforeMove(sources);
+      if (from.key === '') return this.#renameBucket(first);
+      if (from.bucket !== to.bucket) await this.#app.beginBucket(to.bucket);
+      return this.#app.client.startMove({ items });
     });
-    const settings: Params<'setBucket'> = {
-      bucket: into,
-      n,
-      r,
-      w,
-      sloppy,
-      resolution,
-      historyVersions,
-      historyDays,
-      merging,
-    };
-    await this.#app.client.setBucket(settings);
   }
 
-  /** Moves one record of a folder. */
-  async #move(move: Moved): Promise<Moved> {
-    const hadLike = await moveRecord(this.#app.client, move.from, move.to, { isInFolder: true });
-    return { ...move, hadIdentical: hadLike };
-  }
-
-  async #undoOne({ from, to, attachments, hadIdentical }: Moved): Promise<Moved> {
-    const back = { from: to, to: from };
-    if (attachments !== undefined) return this.#moveWithAttachments(back, attachments);
-    if (hadIdentical !== true) return this.#move(back);
-    await copyRecord(this.#app.client, to, from);
-    return { ...back, hadIdentical };
-  }
-
-  /** @param before The result of the move to undo. */
-  async #moveWithAttachments({ from, to }: Moved, before?: MovedAttachments): Promise<Moved> {
-    return { from, to, attachments: await moveWithAttachments(this.#app.client, { from, to }, before) };
-  }
-
-  /** `folder` holds the old and new name if a whole bucket is renamed. */
-  async #run(
-    moves: readonly Moved[],
-    moveOne: (move: Moved) => Promise<Moved>,
-    { message, folder }: { readonly message: string; readonly folder: FolderNames | null },
-  ): Promise<void> {
-    if (moves.length > 1) this.#closeDialog();
-    const { done, stayed, why } = await this.#moveAll(moves, moveOne);
-    if (done.length === 0 && why !== '') throw new Error(why);
-    if (this.#moving?.keys === undefined) this.#leaveEmptied(done);
-    if (folder !== null) await this.#renameFolder(folder, done.length);
-    const links = await this.#updateLinks(done);
-    const outcome =
-      stayed.length === 0 ? message : `${t('partlyMoved', { moved: done.length, stayed: stayed.length })} ${why}`;
-    this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#undo(done, folder));
-  }
-
-  /**
-   * In the result, `why` is the first error message. It is empty if records stayed only because the user stopped the
-   * move.
-   */
-  async #moveAll(
-    moves: readonly Moved[],
-    moveOne: (move: Moved) => Promise<Moved>,
-  ): Promise<{ readonly done: readonly Moved[]; readonly stayed: readonly Moved[]; readonly why: string }> {
-    const done: Moved[] = [];
-    const stayed: Moved[] = [];
-    let why = '';
-    this.progress = { done: 0, of: moves.length };
-    await eachLimit(moves, CONCURRENCY, async (move) => {
-      try {
-        if (this.#isStopped) stayed.push(move);
-        else {
-          const moved = await moveOne(move);
-          done.push(moved);
-          this.#stayOpen(moved);
-        }
-      } catch (error) {
-        stayed.push(move);
-        why ||= messageOf(error);
-      }
-      this.progress = { done: done.length + stayed.length, of: moves.length };
-    });
-    return { done, stayed, why };
-  }
-
-  /**
-   * Renames an explicitly created folder and updates the route. For an empty folder, no moved note triggers these
-   * updates.
-   */
-  async #renameFolder({ from, to }: FolderNames, notes: number): Promise<void> {
-    const { createdFolders, router } = this.#app;
-    await createdFolders.rename(from, to).catch((error: unknown) => {
-      // A folder with notes is listed anyway, so the error matters only for an empty one.
-      if (notes === 0) throw error;
-    });
-    const { route } = router;
-    if (route.screen === 'keys' && route.bucket === from && route.key === undefined)
-      router.replace({ screen: 'keys', bucket: to });
-  }
-
-  async #undo(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
-    const again = (rest: readonly Moved[]) => (): void => void this.#undo(rest, folder);
-    if (this.progress !== null) return this.#announce('info', t('moveBusy'), again(moved));
-    [this.#isStopped, this.progress, this.#undoing] = [false, { done: 0, of: moved.length }, moved.map(({ to }) => to)];
+  /** Returns `null` for an explicitly created folder that is empty, which needs no job. */
+  async #renameBucket(item: MoveItem): Promise<Job | null> {
+    const { client, createdFolders } = this.#app;
+    const [from, to] = [item.from.bucket, item.to.bucket];
+    if ((await client.keys({ bucket: to, limit: 1 })).keys.length > 0) throw new Error(t('folderExists'));
     try {
-      // Save first, or pending changes would be saved under the new title after the undo.
-      await this.#saveOpenTexts();
-      // `stayed` lists the moves that could not be undone, so that the undo can be retried.
-      const { done: back, stayed, why } = await this.#moveAll(moved, (one) => this.#undoOne(one));
-      if (folder !== null) {
-        const named = this.#renameFolder({ from: folder.to, to: folder.from }, moved.length);
-        await named.catch((error: unknown) => this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`));
-      }
-      if (back.length > 0) {
-        this.#leaveEmptied(back);
-        await this.#updateLinks(back.filter(({ hadIdentical }) => hadIdentical !== true));
-      }
-      if (stayed.length === 0) return;
-      const message =
-        back.length === 0 ? t('undoFailed') : t('partlyUndone', { undone: back.length, stayed: stayed.length });
-      this.#announce('error', `${message}${why === '' ? '' : `: ${why}`}`, again(stayed));
+      return await client.startMove({ items: [item] });
     } catch (error) {
-      this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`, again(moved));
+      if (!hasCode(error, 'NOT_FOUND') || !createdFolders.all.includes(from)) throw error;
+    }
+    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await client.getBucket({
+      bucket: from,
+    });
+    await client.setBucket({ bucket: to, n, r, w, sloppy, resolution, historyVersions, historyDays, merging });
+    await this.#afterRename(from, to);
+    this.#announce('success', t('renamed', { from: visible(from), to: visible(to) }), () => {
+      this.#afterRename(to, from).catch((error: unknown) => this.#announce('error', undoError(error)));
+    });
+    return null;
+  }
+
+  /** Runs a job for the open dialog, if any. The dialog closes early for a job of several keys, so the user can go on. */
+  async #attempt(items: readonly Movable[], start: () => Promise<Job | null>): Promise<boolean> {
+    const { dialog } = this;
+    const close = (): void => void (this.dialog === dialog && this.cancel());
+    const job = { isInBackground: false };
+    this.error = null;
+    try {
+      await this.#run(items, async () => {
+        const started = await start();
+        job.isInBackground = started?.state === 'running' && started.total > 1;
+        if (job.isInBackground) close();
+        return started;
+      });
+      close();
+      return true;
+    } catch (error) {
+      if (job.isInBackground || this.dialog !== dialog) this.#announce('error', messageOf(error));
+      else this.error = messageOf(error);
+      return false;
+    }
+  }
+
+  /** @throws If the job cannot start, or if it fails for every key. */
+  async #run(items: readonly Movable[], start: () => Promise<Job | null>): Promise<void> {
+    this.#leaving = [...this.#leaving, items];
+    try {
+      const started = await start();
+      if (started === null) return;
+      const job = await this.jobs.ended(started);
+      if (job.done === 0 && job.failed > 0) throw new Error(failureOf(job));
+      await this.#afterKeys(job, items);
+      // The keys decide which folders are listed, so a failure here leaves at most an empty folder.
+      if (isComplete(job)) await this.#afterBuckets(job).catch(() => undefined);
+      if (job.undoes === undefined)
+        this.#announce(isComplete(job) ? 'success' : 'info', outcomeOf(job), () => void this.undo(job));
+      else if (!isComplete(job)) this.#announce('error', outcomeOf(job));
     } finally {
-      [this.progress, this.#undoing] = [null, []];
+      this.#leaving = this.#leaving.filter((other) => other !== items);
       void this.#app.refreshBuckets();
     }
   }
 
-  /** Updates the links to the moved records, and returns sentences that report the outcome. */
-  async #updateLinks(moved: readonly Moved[]): Promise<string> {
-    const { notes, isPartial } = await relinkMoved(this.#app.client, moved).catch(() => ({
-      notes: 0,
-      isPartial: true,
-    }));
-    const links = notes === 0 ? '' : ` ${t('linksUpdated', { count: notes })}`;
-    return `${links}${isPartial ? ` ${t('linksMaybeStale')}` : ''}`;
+  /** Keeps a moved note open, and closes the deleted ones. */
+  async #afterKeys({ kind }: Job, items: readonly Movable[]): Promise<void> {
+    const { client, router } = this.#app;
+    const isAffected = (name: KeyName): boolean => items.some((item) => contains(item, name));
+    if (kind === 'move') {
+      const open = this.#open;
+      if (open !== null && isAffected(open)) await this.#stayOpen(open);
+      return;
+    }
+    for (const text of [...this.#texts].filter(isAffected)) {
+      const name = { bucket: text.bucket, key: text.key };
+      const read = await readKey(client, name).catch(() => null);
+      if (read === null || read.siblings.some(({ deleted }) => !deleted)) continue;
+      text.abandon();
+      if (this.#isOpen(name)) router.replace({ screen: 'keys', bucket: name.bucket });
+    }
+  }
+
+  async #stayOpen({ bucket, key }: KeyName): Promise<void> {
+    const to = (await readKey(this.#app.client, { bucket, key }).catch(() => null))?.movedTo;
+    if (to !== undefined && this.#isOpen({ bucket, key })) this.#app.router.replace({ screen: 'keys', ...to });
+  }
+
+  /** Updates the explicitly created folders and the route after a job on a whole bucket. */
+  async #afterBuckets(job: Job): Promise<void> {
+    const { createdFolders } = this.#app;
+    if (job.kind === 'move') {
+      for (const { from, to } of job.items) if (from.key === '') await this.#afterRename(from.bucket, to.bucket);
+      return;
+    }
+    for (const { bucket } of job.items.filter(({ key }) => key === '')) {
+      if (job.kind === 'deletion') {
+        if (createdFolders.all.includes(bucket)) {
+          await createdFolders.forget(bucket);
+          this.#deletedFolders.add(bucket);
+        }
+        await this.#app.refreshBuckets();
+        this.#leave(bucket);
+      } else if (this.#deletedFolders.delete(bucket)) await createdFolders.create(bucket);
+    }
+  }
+
+  async #afterRename(from: string, to: string): Promise<void> {
+    await this.#app.createdFolders.rename(from, to);
+    this.#leave(from, to);
+  }
+
+  #leave(bucket: string, to?: string): void {
+    const { router } = this.#app;
+    const { route } = router;
+    if (route.screen === 'keys' && route.bucket === bucket && route.key === undefined)
+      router.replace(to === undefined ? { screen: 'keys' } : { screen: 'keys', bucket: to });
+  }
+
+  /** Saves first, or pending changes would be saved under the old title after the move. */
+  async #saveBeforeMove(items: readonly Movable[]): Promise<void> {
+    const unsaved = await this.#unsavedIn(items);
+    if (unsaved !== undefined) throw new Error(t('moveUnsaved', { title: visible(unsaved.key) }));
+  }
+
+  /** Saves the texts within the items. Returns the first one that could not be saved. */
+  async #unsavedIn(items: readonly Movable[]): Promise<OpenText | undefined> {
+    let unsaved: OpenText | undefined;
+    for (const text of this.#texts)
+      if (items.some((item) => contains(item, text)) && !(await text.settle())) unsaved ??= text;
+    return unsaved;
   }
 
   /** The identity of a record's editor. It survives a teammate's rename, so that the user can keep typing. */
@@ -346,26 +315,37 @@ export class Moves {
     return true;
   }
 
-  #isOpen({ bucket, key }: KeyName): boolean {
+  get #open(): KeyName | null {
     const { route } = this.#app.router;
-    return route.screen === 'keys' && route.bucket === bucket && route.key === key;
+    if (route.screen !== 'keys' || route.bucket === undefined || route.key === undefined) return null;
+    return { bucket: route.bucket, key: route.key };
   }
 
-  /** Keeps the open record open under its new title. After moving selected records, stays in their table. */
-  #stayOpen({ from, to }: Moved): void {
-    if (!this.#isOpen(from)) return;
-    this.#app.router.replace(
-      this.#moving?.keys === undefined ? { screen: 'keys', ...to } : { screen: 'keys', bucket: from.bucket },
-    );
+  #isOpen(name: KeyName): boolean {
+    const open = this.#open;
+    return open !== null && isSameKey(open, name);
   }
+}
 
-  /** Switches to the destination folder if everything moved out of the open one. */
-  #leaveEmptied(moved: readonly Moved[]): void {
-    const { route } = this.#app.router;
-    if (route.screen !== 'keys' || route.key !== undefined || moved[0] === undefined) return;
-    if (moved.every(({ from, to }) => from.bucket === route.bucket && to.bucket !== from.bucket))
-      this.#app.router.replace({ screen: 'keys', bucket: moved[0].to.bucket });
-  }
+/** Names are normalized to NFC, as members store them. */
+function itemOf({ bucket, key, isFolder }: Movable, to: KeyName): MoveItem {
+  return {
+    from: { bucket, key },
+    to: { bucket: to.bucket.normalize('NFC'), key: to.key.normalize('NFC') },
+    folder: isFolder,
+  };
+}
+
+function sourcesOf(request: JobRequest): readonly Movable[] {
+  if (request.kind === 'undeletion') return [];
+  return request.items.map((item) => {
+    const { bucket, key } = 'from' in item ? item.from : item;
+    return { bucket, key, isFolder: item.folder === true };
+  });
+}
+
+function undoError(error: unknown): string {
+  return `${t('undoFailed')}: ${messageOf(error)}`;
 }
 
 function idOf({ bucket, key }: KeyName): string {

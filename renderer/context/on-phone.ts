@@ -27,6 +27,8 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'move',
   'delete-chosen',
   'choose-all',
+  'duplicate',
+  'undo-job',
   'favourite',
   'sort-title',
   'sort-changed',

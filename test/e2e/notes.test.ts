@@ -205,7 +205,7 @@ test('NT-11 a link is suggested, opens its note, and follows a rename', TIMEOUT,
   await page.getByTestId('menu-rename').click();
   await page.getByTestId('rename-key').fill('2027/next plan.md');
   await page.getByTestId('confirm-rename').click();
-  await becomes('links.md', 'See [[2027/next plan]] now');
+  await becomes('links.md', 'See [[next plan]] now');
   await text.locator('.note-link-closed').filter({ hasText: 'next plan' }).click();
   await page.getByTestId('editor').and(page.getByLabel('2027/next plan.md')).waitFor();
   await close(opened);

@@ -60,7 +60,7 @@ test('WN-240 WN-241 chosen notes are dragged into a folder, and a folder to the 
   await close(opened);
 });
 
-test('WN-242 a favourite stays in the sidebar after a reload', TIMEOUT, async () => {
+test('WN-242 a favourite stays in the sidebar through a rename and a reload', TIMEOUT, async () => {
   await write('liked', ['plan', 'rota']);
   const opened = await stage.open('#/keys/liked');
   const { page } = opened;
@@ -68,10 +68,14 @@ test('WN-242 a favourite stays in the sidebar after a reload', TIMEOUT, async ()
   await row(page, 'plan').click({ button: 'right' });
   assert.equal(await page.getByRole('heading', { name: 'Favourites' }).count(), 0);
   await page.getByTestId('menu-favourite').click();
-  await favourites.waitFor();
-  await page.reload();
   await favourites.click();
-  await page.getByTestId('title').filter({ hasText: 'plan' }).waitFor();
+  await page.getByTestId('title').click();
+  await page.getByTestId('title-edit').fill('next');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('title').filter({ hasText: 'next' }).waitFor();
+  await favourites.filter({ hasText: 'next' }).waitFor();
+  await page.reload();
+  await favourites.filter({ hasText: 'next' }).waitFor();
   await screenshotThemes(page, 'tidying-favourites');
   await assertUsable(page, 'the sidebar with a favourite');
   await runCommand(page, 'Remove from favourites');
@@ -106,5 +110,62 @@ test('WN-244 the order by last change is remembered', TIMEOUT, async () => {
   await shows(page, '[role=option]', ['c', 'a', 'b']);
   await page.reload();
   await shows(page, '[role=option]', ['c', 'a', 'b']);
+  await close(opened);
+});
+
+test(
+  'WN-245 WN-246 WN-247 taps choose what is duplicated and deleted, and a reload keeps the undo',
+  TIMEOUT,
+  async () => {
+    await write('attic', ['a.md', 'box/1', 'box/2', 'keep']);
+    const opened = await stage.open('#/keys/attic');
+    const { page } = opened;
+    await page.setViewportSize({ width: 390, height: 800 });
+    const choose = async (...keys: readonly string[]): Promise<void> => {
+      await page.getByTestId('bucket-menu').click();
+      await page.getByTestId('choose-several').click();
+      for (const key of keys) await row(page, key).click();
+    };
+    await choose('a.md');
+    await screenshotThemes(page, 'tidying-narrow');
+    await page.getByTestId('chosen-duplicate').click();
+    await choose('box/', 'a 2.md');
+    await page.getByTestId('chosen-delete').click();
+    await page.getByText('3 items go to the trash').waitFor();
+    await screenshotThemes(page, 'tidying-delete');
+    await assertAccessible(page, 'the question before deleting several items');
+    await page.getByTestId('confirm-delete').click();
+    await page.getByText('Deleted 3 items').waitFor();
+    await holds('attic', ['a.md', 'keep']);
+    await page.reload();
+    await row(page, 'keep').waitFor();
+    await runCommand(page, 'Undo the last deletion');
+    await holds('attic', ['a 2.md', 'a.md', 'box/1', 'box/2', 'keep']);
+    await close(opened);
+  },
+);
+
+test('WN-163 WN-246 an empty folder is renamed, filled and deleted, each with an undo', TIMEOUT, async () => {
+  const opened = await stage.open();
+  const { page } = opened;
+  const folder = (name: string) => page.getByTestId('bucket').filter({ hasText: name });
+  const undo = (text: string) => page.getByRole('listitem').filter({ hasText: text }).getByText('Undo').click();
+  await page.getByTestId('new-bucket').click();
+  await page.getByTestId('new-folder-name').fill('Drafts');
+  await page.keyboard.press('Enter');
+  await folder('Drafts').click({ button: 'right' });
+  await page.getByTestId('menu-rename-folder').click();
+  await page.getByTestId('move-folder').fill('Ideas');
+  await page.keyboard.press('Enter');
+  await folder('Ideas').and(page.locator('[aria-current]')).waitFor();
+  await folder('Drafts').waitFor({ state: 'detached' });
+  await undo('Drafts is now Ideas');
+  await folder('Ideas').waitFor({ state: 'detached' });
+  await write('Drafts', ['a', 'b']);
+  await runCommand(page, 'Delete this folder');
+  await page.getByTestId('confirm-delete').click();
+  await folder('Drafts').waitFor({ state: 'detached' });
+  await undo('Deleted Drafts');
+  await holds('Drafts', ['a', 'b']);
   await close(opened);
 });

@@ -1,6 +1,7 @@
 /** Restricts a phone to the calls that are declared with `phone`, and to the events that its screens need. */
 import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../contract/index.ts';
+import { withoutPaths } from '../../jobs/calls.ts';
 import { CALLS, isCallName } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -13,6 +14,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'copies',
   'merging',
   'typing',
+  'job',
   'members',
   'team',
   'missed',
@@ -39,7 +41,8 @@ export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: 
     },
     onEvent: (handler) =>
       dispatch.onEvent((event) => {
-        if (PHONE_EVENTS.has(event.type) && isLetIn()) handler(event);
+        if (PHONE_EVENTS.has(event.type) && isLetIn())
+          handler(event.type === 'job' ? { ...event, job: withoutPaths(event.job) } : event);
       }),
   };
 }

@@ -6,6 +6,7 @@
     FileOutput,
     FilePlus2,
     FileSpreadsheet,
+    FolderX,
     History,
     PencilLine,
     SlidersHorizontal,
@@ -15,6 +16,7 @@
   import { DropdownMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions, type FolderAction } from './folder-actions.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
@@ -30,10 +32,21 @@
   const uploads = getUploads();
   const ICONS: Readonly<Record<FolderAction['id'], typeof History>> = {
     'rename-folder': PencilLine,
+    'delete-folder': FolderX,
     'open-back': History,
     'open-trash': Trash2,
     'bucket-settings': SlidersHorizontal,
   };
+
+  $effect(() => {
+    const whole = { bucket, key: '', isFolder: true };
+    const detail = visible(bucket);
+    const remove = (): void => app.moves.askFor('deletion', [whole]);
+    return app.actions.offer([
+      { id: 'rename-folder', label: t('commandRenameFolder'), detail, run: () => app.moves.openDialog(whole) },
+      { id: 'delete-folder', label: t('commandDeleteFolder'), detail, run: remove },
+    ]);
+  });
 </script>
 
 <DropdownMenu.Root>

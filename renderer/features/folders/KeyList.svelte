@@ -18,6 +18,7 @@
   import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
   import KeyRows from './KeyRows.svelte';
   import SelectionBar from './SelectionBar.svelte';
+  import { duplicate } from './duplicate.ts';
   import { getFavourites } from './favourites.svelte.ts';
   import { ListCommands } from './list-commands.svelte.ts';
   import { LIST_ORDERS, readListOrder, saveListOrder, type ListOrder } from './list-order.ts';
@@ -113,6 +114,7 @@
     const items: readonly (MenuItem | false | undefined)[] = [
       isOne && { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) },
       { id: 'rename', label: t(isOne ? 'menuMove' : 'menuMoveMany'), key: 'F2', run: () => commands.move() },
+      commands.areOnlyNotes && { id: 'duplicate', label: t('menuDuplicate'), run: () => void commands.duplicate() },
       commands.areOnlyNotes && {
         id: 'favourite',
         label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
@@ -125,6 +127,11 @@
     ];
     return items.filter((item) => item !== false && item !== undefined);
   });
+
+  function duplicateChosenOrOpen(): void {
+    if (selection.isActive || openKey === undefined) void commands.duplicate();
+    else void duplicate(app, [{ bucket, key: openKey }]);
+  }
 
   function sortBy(order: ListOrder): void {
     browser.order = order;
@@ -201,6 +208,13 @@
         detail: t('commandGroup'),
         can: () => commands.items.length > 0 && (selection.isActive || selectedKey !== openKey),
         run: () => commands.delete(),
+      },
+      {
+        id: 'duplicate',
+        label: t('menuDuplicate'),
+        detail: t('commandGroup'),
+        can: () => commands.areOnlyNotes || (!selection.isActive && openKey !== undefined),
+        run: duplicateChosenOrOpen,
       },
       {
         id: 'choose-all',

@@ -7,56 +7,52 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
-  import type { Movable } from '../../context/moves.svelte.ts';
+  import { canMoveInto, type Movable } from '../../context/movable.ts';
   import { t } from './messages.ts';
 
   interface Props {
-    what: Movable;
+    items: readonly Movable[];
   }
-  let { what }: Props = $props();
+  let { items: given }: Props = $props();
   const app = getApp();
   const { moves } = app;
   const uid = $props.id();
 
-  const isWhole = $derived(what.isFolder && what.key === '');
-  let bucket = $state(untrack(() => (what.keys === undefined ? what.bucket : '')));
-  let title = $state(untrack(() => (what.isFolder ? what.key.replace(/\/$/, '') : what.key)));
+  const items = untrack(() => given);
+  const [what = { bucket: '', key: '', isFolder: false }] = items;
+  const isMany = items.length > 1;
+  const isWhole = what.isFolder && what.key === '';
+  let bucket = $state(isMany ? '' : what.bucket);
+  /** The new title or, for several items, the subfolder that they go into. */
+  let title = $state(isMany ? '' : what.isFolder ? what.key.replace(/\/$/, '') : what.key);
   let tried = $state(false);
   let isGoing = $state(false);
-  const isMany = $derived(what.keys !== undefined);
-  const fault = $derived(
-    isMany && bucket === what.bucket
-      ? t('sameFolder')
-      : isMany || isWhole
-        ? validateName('bucket', bucket)
-        : validateName('key', title),
+  const prefix = $derived(title === '' ? '' : `${title.replace(/\/+$/, '')}/`);
+  const bucketError = $derived(
+    validateName('bucket', bucket) ?? (isMany && !canMoveInto(items, { bucket, key: prefix }) ? t('sameFolder') : null),
   );
+  const titleError = $derived(isWhole || (isMany && title === '') ? null : validateName('key', title));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     tried = true;
-    if (fault !== null) return;
+    if (bucketError !== null || titleError !== null || isGoing) return;
     isGoing = true;
-    const to = { bucket, key: isWhole ? '' : what.isFolder ? `${title.replace(/\/+$/, '')}/` : title };
-    void moves.move(what, to).finally(() => (isGoing = false));
-  }
-
-  function close(): void {
-    if (isGoing) moves.stop();
-    else moves.cancel();
+    const to = { bucket, key: isMany || what.isFolder ? prefix : title };
+    void (isMany ? moves.moveInto(items, to) : moves.move(what, to)).finally(() => (isGoing = false));
   }
 </script>
 
 <Dialog
   open
-  title={what.keys !== undefined
-    ? t('moveManyTitle', { count: what.keys.length })
+  title={isMany
+    ? t('moveManyTitle', { count: items.length })
     : isWhole
       ? t('renameFolderTitle', { folder: visible(what.bucket) })
       : t('moveTitle')}
   description={isMany ? t('moveManyText') : what.isFolder ? t('moveFolderText') : t('moveOneText')}
   testid="rename-dialog"
-  onClose={close}
+  onClose={() => moves.cancel()}
 >
   <form id="move" onsubmit={submit}>
     {#if isMany}
@@ -65,25 +61,31 @@
         bind:value={bucket}
         list={`${uid}-folders`}
         autocomplete="off"
-        error={moves.error ?? (tried ? fault : null)}
+        error={moves.error ?? (tried ? bucketError : null)}
         data-testid="move-to"
       />
       <datalist id={`${uid}-folders`}>
-        {#each (app.buckets ?? []).filter((name) => name !== what.bucket) as name (name)}<option value={name}
-          ></option>{/each}
+        {#each app.buckets ?? [] as name (name)}<option value={name}></option>{/each}
       </datalist>
+      <Field
+        label={t('moveToSubfolder')}
+        bind:value={title}
+        autocomplete="off"
+        error={tried ? titleError : null}
+        data-testid="move-subfolder"
+      />
     {:else if isWhole}
       <Field
         label={t('folder')}
         bind:value={bucket}
-        error={moves.error ?? (tried ? fault : null)}
+        error={moves.error ?? (tried ? bucketError : null)}
         data-testid="move-folder"
       />
     {:else}
       <Field
         label={what.isFolder ? t('folder') : t('title')}
         bind:value={title}
-        error={moves.error ?? (tried ? fault : null)}
+        error={moves.error ?? (tried ? titleError : null)}
         data-testid="rename-key"
       />
       <label>
@@ -95,7 +97,7 @@
     {/if}
   </form>
   {#snippet footer()}
-    <Button onclick={close}>{isGoing ? t('stop') : t('cancel')}</Button>
+    <Button disabled={isGoing} onclick={() => moves.cancel()}>{t('cancel')}</Button>
     <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">
       {isWhole ? t('rename') : t('move')}
     </Button>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The actions for the chosen entries of a list. */
-  import { CheckCheck, FolderInput, Trash2, X } from '@lucide/svelte';
+  import { CheckCheck, CopyPlus, FolderInput, Trash2, X } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import type { ListCommands } from './list-commands.svelte.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
@@ -26,6 +26,14 @@
     onclick={() => commands.move()}
   >
     <FolderInput />
+  </IconButton>
+  <IconButton
+    label={t('menuDuplicate')}
+    disabled={!commands.areOnlyNotes}
+    data-testid="chosen-duplicate"
+    onclick={() => void commands.duplicate()}
+  >
+    <CopyPlus />
   </IconButton>
   <IconButton
     label={t('menuDelete')}

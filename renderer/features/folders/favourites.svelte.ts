@@ -1,11 +1,12 @@
 /** The notes that the user marked as favourites on this device. */
 import { createContext } from 'svelte';
 import type { Api, ApiEvent, KeyName } from '../../../main/contract/index.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { isChange } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
-type FavouritesApi = Pick<Api, 'keys'>;
+type FavouritesApi = Pick<Api, 'get' | 'keys'>;
 type FavouritesStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
 export class Favourites {
@@ -22,7 +23,7 @@ export class Favourites {
     [this.#api, this.#storage] = [api, storage];
   }
 
-  /** Loads a team's favourites and checks that they still exist. */
+  /** Loads a team's favourites and checks whether they were moved or deleted. */
   load(team: string): Promise<void> {
     this.#team = team;
     this.#stored = this.#read();
@@ -40,17 +41,26 @@ export class Favourites {
   }
 
   onEvent(event: ApiEvent): void {
-    if (isChange(event) && includes(event.type === 'put' ? this.#deleted : this.#stored, event)) void this.#check();
+    const isAffected = isChange(event)
+      ? includes(event.type === 'put' ? this.#deleted : this.#stored, event)
+      : event.type === 'job' && event.job.state !== 'running';
+    if (isAffected) void this.#check();
   }
 
   readonly #check = oneAtATime(async () => {
-    for (const name of this.#stored) {
-      const isThere = await this.#exists(name).catch(() => undefined);
-      if (isThere === undefined) continue;
-      const others = this.#deleted.filter((one) => !isSameKey(one, name));
-      this.#deleted = isThere ? others : [...others, name];
-    }
+    // A favourite that cannot be read stays as it is.
+    for (const name of this.#stored) await this.#checkOne(name).catch(() => undefined);
   });
+
+  async #checkOne(name: KeyName): Promise<void> {
+    const isThere = await this.#exists(name);
+    const to = isThere ? undefined : (await readKey(this.#api, name)).movedTo;
+    const others = this.#deleted.filter((one) => !isSameKey(one, to ?? name) && !isSameKey(one, name));
+    this.#deleted = isThere || to !== undefined ? others : [...others, name];
+    if (to === undefined) return;
+    const moved = this.#read().map((one) => (isSameKey(one, name) ? to : one));
+    this.#write(moved.filter((one, index) => moved.findIndex((other) => isSameKey(other, one)) === index));
+  }
 
   /** A key that only offline devices may hold counts as existing. */
   async #exists({ bucket, key }: KeyName): Promise<boolean> {

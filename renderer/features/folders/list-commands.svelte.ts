@@ -3,11 +3,12 @@ import { isFolder, type ListEntry } from '../../client/key-tree.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import type { Deletion } from '../history/deletion.svelte.ts';
+import { duplicate } from './duplicate.ts';
 import type { Favourites } from './favourites.svelte.ts';
 import type { ListSelection } from './list-selection.svelte.ts';
 
 interface ListPorts {
-  readonly app: Pick<App, 'moves'>;
+  readonly app: Pick<App, 'client' | 'moves'>;
   readonly bucket: string;
   readonly selection: ListSelection;
   readonly deletion: Deletion;
@@ -35,14 +36,20 @@ export class ListCommands {
   }
 
   move(): void {
-    const [first] = this.items;
-    if (first === undefined) return;
-    const keys = this.notes.map(({ key }) => key);
-    this.#ports.app.moves.openDialog(keys.length > 1 ? { ...first, isFolder: false, keys } : first);
+    this.#ports.app.moves.askFor('move', this.items);
   }
 
   delete(): void {
-    this.#ports.deletion.askAll(this.notes);
+    const { app, deletion } = this.#ports;
+    if (this.areOnlyNotes && this.items.length === 1) deletion.askAll(this.notes);
+    else app.moves.askFor('deletion', this.items);
+  }
+
+  async duplicate(): Promise<void> {
+    const { app, selection } = this.#ports;
+    const { notes } = this;
+    selection.clear();
+    await duplicate(app, notes);
   }
 
   toggleFavourite(): void {

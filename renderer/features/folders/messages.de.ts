@@ -57,6 +57,7 @@ export default {
     hidePictures: 'Ausblenden',
     menuOpen: 'Öffnen',
     menuMove: 'Umbenennen oder verschieben…',
+    menuDuplicate: 'Duplizieren',
     menuCopyLink: 'Link kopieren',
     menuCopies: 'Wo Kopien liegen',
     menuDelete: 'Löschen…',
@@ -72,12 +73,19 @@ export default {
       [one] 1 Element
      *[other] { $count } Elemente
     }`,
+    duplicated: `{ $count ->
+      [one] Die Kopie heißt { $title }.
+     *[other] { $count } Kopien wurden angelegt.
+    }`,
+    notDuplicated: '{ $title } konnte nicht dupliziert werden. { $reason }',
     linkCopied: 'Kopiert. Fügen Sie den Link in eine Notiz ein.',
     linkNotCopied: 'Der Link konnte nicht kopiert werden.',
     commandGroup: 'Notizen & Listen',
     commandCopies: 'Wo die Kopien der gewählten Notiz liegen',
     commandMove: 'Auswahl umbenennen oder verschieben',
     commandDelete: 'Auswahl löschen',
+    commandRenameFolder: 'Diesen Ordner umbenennen',
+    commandDeleteFolder: 'Diesen Ordner löschen',
     folderMenu: 'Mehr zu diesem Ordner',
     addFiles: 'Dateien hinzufügen…',
     export: 'Exportieren…',
@@ -86,6 +94,7 @@ export default {
     saveCsv: 'Als CSV speichern…',
     saveExcel: 'Als Excel-Datei speichern…',
     renameFolder: 'Umbenennen…',
+    deleteFolder: 'Ordner löschen…',
     restoreFolder: 'Auf einen Zeitpunkt zurücksetzen…',
     trash: 'Papierkorb',
     folderSettings: 'Wie er gespeichert wird',
@@ -109,22 +118,27 @@ export default {
     titleChanged: '„{ $wanted }“ gibt es schon, daher heißt dieser Eintrag „{ $title }“.',
     startWriting: 'Schreiben',
     moveTitle: 'Umbenennen oder verschieben',
-    moveManyTitle: `{ $count ->
-      [one] { $count } Eintrag verschieben
-     *[other] { $count } Einträge verschieben
-    }`,
+    moveManyTitle: '{ $count } Elemente verschieben',
     renameFolderTitle: '{ $folder } umbenennen',
     moveOneText: 'Links darauf werden angepasst. Ein / im Titel legt den Eintrag in einen Unterordner.',
     moveManyText: 'Sie behalten ihre Namen, und Links darauf werden angepasst. Ein fehlender Ordner wird angelegt.',
     moveFolderText: 'Der ganze Inhalt zieht mit um, und Links darauf werden angepasst.',
     moveTo: 'In den Ordner',
+    moveToSubfolder: 'Unterordner, falls gewünscht',
+    sameFolder: 'Die Elemente liegen schon in diesem Ordner, oder er gehört zur Auswahl. Wählen Sie einen anderen.',
     moveIn: 'In',
-    sameFolder: 'Die Einträge liegen schon in diesem Ordner. Wählen Sie einen anderen.',
     rename: 'Umbenennen',
     move: 'Verschieben',
-    moving: 'Wird verschoben',
-    moved: 'Verschoben',
-    moveProgress: 'Wird verschoben: { $done } von { $total }',
+    jobKind: `{ $kind ->
+      [deletion] Wird gelöscht
+      [undeletion] Wird wiederhergestellt
+     *[move] Wird verschoben
+    }`,
+    undoJob: `{ $kind ->
+      [deletion] Letztes Löschen mehrerer Elemente rückgängig machen
+     *[move] Letztes Umbenennen oder Verschieben rückgängig machen
+    }`,
+    jobProgress: '{ $action }: { $done } von { $total }',
     relinking: 'Verschoben. Links werden angepasst…',
     deleteOneTitle: '{ $name } löschen?',
     deleteManyTitle: '{ $count } Einträge löschen?',
@@ -132,6 +146,14 @@ export default {
       'Der Eintrag kommt auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen darin schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
     deleteManyText:
       'Die Einträge kommen auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen in einen davon schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
+    deleteItemsTitle: '{ $count } Elemente löschen?',
+    counting: 'Wird gezählt…',
+    deleteCount: `{ $count ->
+      [one] 1 Element kommt auf allen Geräten des Teams in den Papierkorb.
+     *[other] { $count } Elemente kommen auf allen Geräten des Teams in den Papierkorb.
+    }`,
+    deleteAtLeast: 'Mindestens { $count } Elemente kommen auf allen Geräten des Teams in den Papierkorb.',
+    deleteFolderTitle: '{ $folder } mit dem ganzen Inhalt löschen?',
     namesAndMore: '{ $names } und { $count } mehr',
     deleting: 'Wird gelöscht',
     delete: 'Löschen',

@@ -53,6 +53,7 @@ export const t = translator('folders', {
   hidePictures: 'Leave out',
   menuOpen: 'Open',
   menuMove: 'Rename or move…',
+  menuDuplicate: 'Duplicate',
   menuCopyLink: 'Copy link',
   menuCopies: 'Where its copies are',
   menuDelete: 'Delete…',
@@ -68,12 +69,19 @@ export const t = translator('folders', {
     [one] 1 item
    *[other] { $count } items
   }`,
+  duplicated: `{ $count ->
+    [one] The copy is { $title }.
+   *[other] { $count } copies are made.
+  }`,
+  notDuplicated: '{ $title } could not be duplicated. { $reason }',
   linkCopied: 'Copied. Paste it into a note.',
   linkNotCopied: 'The link could not be copied.',
   commandGroup: 'Notes & lists',
   commandCopies: 'Where the copies of the chosen note are',
   commandMove: 'Rename or move what is chosen',
   commandDelete: 'Delete what is chosen',
+  commandRenameFolder: 'Rename this folder',
+  commandDeleteFolder: 'Delete this folder',
   folderMenu: 'More of this folder',
   addFiles: 'Add files…',
   export: 'Export…',
@@ -82,6 +90,7 @@ export const t = translator('folders', {
   saveCsv: 'Save as CSV…',
   saveExcel: 'Save as Excel…',
   renameFolder: 'Rename…',
+  deleteFolder: 'Delete folder…',
   restoreFolder: 'Go back to a time…',
   trash: 'Trash',
   folderSettings: 'How it is kept',
@@ -105,22 +114,27 @@ export const t = translator('folders', {
   titleChanged: 'There is a “{ $wanted }” already, so this one is “{ $title }”.',
   startWriting: 'Write',
   moveTitle: 'Rename or move',
-  moveManyTitle: `{ $count ->
-    [one] Move { $count } record
-   *[other] Move { $count } records
-  }`,
+  moveManyTitle: 'Move { $count } items',
   renameFolderTitle: 'Rename { $folder }',
   moveOneText: 'Links to it follow. A / in the title puts it into a folder within this one.',
   moveManyText: 'They keep their names, and links to them follow. A folder that is not there yet is made.',
   moveFolderText: 'All that is in it goes along, and links to it follow.',
   moveTo: 'To the folder',
+  moveToSubfolder: 'Subfolder, if any',
+  sameFolder: 'They are in this folder, or it is one of them. Choose another one.',
   moveIn: 'In',
-  sameFolder: 'They are in this folder. Choose another one.',
   rename: 'Rename',
   move: 'Move',
-  moving: 'Moving',
-  moved: 'Moved',
-  moveProgress: 'Moving: { $done } of { $total }',
+  jobKind: `{ $kind ->
+    [deletion] Deleting
+    [undeletion] Bringing back
+   *[move] Moving
+  }`,
+  undoJob: `{ $kind ->
+    [deletion] Undo the last deletion of several items
+   *[move] Undo the last rename or move
+  }`,
+  jobProgress: '{ $action }: { $done } of { $total }',
   relinking: 'Moved. Links to it follow…',
   deleteOneTitle: 'Delete { $name }?',
   deleteManyTitle: 'Delete { $count } records?',
@@ -128,6 +142,14 @@ export const t = translator('folders', {
     'It goes to the trash, on every device of the team. What somebody writes in it meanwhile is not lost: you are asked which of the two counts.',
   deleteManyText:
     'They go to the trash, on every device of the team. What somebody writes in one of them meanwhile is not lost: you are asked which of the two counts.',
+  deleteItemsTitle: 'Delete { $count } items?',
+  counting: 'Counting…',
+  deleteCount: `{ $count ->
+    [one] 1 item goes to the trash, on every device of the team.
+   *[other] { $count } items go to the trash, on every device of the team.
+  }`,
+  deleteAtLeast: 'At least { $count } items go to the trash, on every device of the team.',
+  deleteFolderTitle: 'Delete { $folder } and all that is in it?',
   namesAndMore: '{ $names } and { $count } more',
   deleting: 'Deleting',
   delete: 'Delete',

@@ -117,14 +117,12 @@ export class SelectionCommands {
   }
 
   move(): void {
-    const { keys } = this;
-    const [only = ''] = keys;
-    this.#app.moves.openDialog({
-      bucket: this.#session.table.bucket,
-      key: only,
-      isFolder: false,
-      ...(keys.length > 1 && { keys }),
-    });
+    const { bucket } = this.#session.table;
+    // The table has no subfolders, so each record keeps its whole key.
+    this.#app.moves.askFor(
+      'move',
+      this.keys.map((key) => ({ bucket, key, isFolder: false, title: key })),
+    );
   }
 
   /** Offers to delete the selected records. With `mayMeanCells`, it also offers to clear only their cells. */

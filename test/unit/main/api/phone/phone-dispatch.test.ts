@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
-import type { ApiEvent, CallName, MemberInfo, Status } from '../../../../../main/contract/index.ts';
+import type { ApiEvent, CallName, Job, MemberInfo, Status } from '../../../../../main/contract/index.ts';
 import type { SessionDispatch } from '../../../../../main/api/socket/frames.ts';
 import { CALL_NAMES, PHONE_CALL_NAMES } from '../../../../../main/api/calls.ts';
 import { phoneDispatch } from '../../../../../main/api/phone/phone-dispatch.ts';
@@ -26,7 +26,7 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
   const dispatch = {
     call: (name: CallName) => {
       asked.push(name);
-      return Promise.resolve(answers[name] ?? {});
+      return Promise.resolve(answers[name] ?? { failures: [], jobs: [] });
     },
     onEvent: (handler: (event: ApiEvent) => void) => {
       handlers.push(handler);
@@ -59,9 +59,11 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'copies',
     'delete',
     'deleteRecord',
+    'duplicate',
     'get',
     'getBucket',
     'history',
+    'jobs',
     'keys',
     'links',
     'madeFolders',
@@ -80,11 +82,15 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'sayMerging',
     'sayTyping',
     'search',
+    'startDeletion',
+    'startMove',
     'status',
+    'stopJob',
     'summaries',
     'tagged',
     'tags',
     'titles',
+    'undoJob',
   ]);
 });
 
@@ -110,6 +116,18 @@ test('PH-2 a disk error does not reveal the file’s path', async () => {
     code: 'STORE_READ_ONLY',
     message: 'the disk refuses writes',
   });
+});
+
+test('PH-2 a job’s disk errors do not reveal the file’s path', async () => {
+  const job = { failures: [{ bucket: 'b', key: 'k', code: 'STORE_READ_ONLY', message: DISK_FULL }] } as unknown as Job;
+  const calls = { startMove: job, startDeletion: job, stopJob: job, undoJob: job, jobs: { jobs: [job] } };
+  const { dispatch, tell } = fakeDispatch(calls);
+  const phone = phoneDispatch(dispatch, 'Ada’s phone', () => true);
+  const received: unknown[] = [];
+  phone.onEvent((event) => received.push(event));
+  tell({ type: 'job', job });
+  for (const call of Object.keys(calls)) received.push(await phone.call(call as CallName, {}));
+  assert.equal(JSON.stringify(received).match(/"the disk refuses writes"/g)?.length, 6);
 });
 
 test('PH-4 a key revoked during a call gets no result', async () => {
