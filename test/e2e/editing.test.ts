@@ -129,7 +129,7 @@ test('WN-233 editing continues after a teammate renames the note', TIMEOUT, asyn
   await page.getByTestId('title').click();
   await page.getByTestId('title-edit').fill('taken');
   await page.keyboard.press('Enter');
-  await page.getByText('That title is taken').waitFor();
+  await page.getByText('This title is already taken').waitFor();
   await soon(async () =>
     assert.equal(
       await page
