@@ -128,6 +128,8 @@ function firstWords(text: string, title: string): string {
 function withoutMarks(line: string): string {
   return line
     .replace(/^\s*(?:#{1,6}\s+|>\s?|(?:[-*+]|\d+[.)])\s+)*(?:\[[ xX]\]\s+|\[![\w-]+\][+-]?\s+)?/, '')
+    .replace(/!\[\[[^[\]]*\]\]/g, '')
+    .replace(/\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
     .replace(/\\([!-/:-@[-`{-~])|`([^`]+)`|==(\S(?:[^=]*\S)?)==|\*\*|__|~~|`/g, '$1$2$3');
 }

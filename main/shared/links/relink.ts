@@ -49,20 +49,6 @@ export function relinked(text: string, note: KeyName, renamed: Renamed): readonl
   return splices.filter(({ from, to, insert }) => text.slice(from, to) !== insert);
 }
 
-/** The ranges of all link and picture targets, except URLs that are their own visible text. */
-export function targetsIn(text: string): readonly Place[] {
-  const state = sourceOf(text);
-  const found: Place[] = [];
-  markdown.parse(text).iterate({
-    enter({ node }) {
-      if ((linkOf(state, node) ?? pictureOf(state, node)) === null) return;
-      const target = node.getChild('NoteLinkTarget') ?? (node.name === 'Autolink' ? null : addressIn(node));
-      if (target !== null) found.push({ from: target.from, to: target.to });
-    },
-  });
-  return found;
-}
-
 /** Every key that a link or picture in the note could resolve to. */
 export function linkedNames(text: string, note: KeyName): readonly KeyName[] {
   const state = sourceOf(text);
@@ -150,9 +136,4 @@ function relative(from: string, to: KeyName): string {
 
 function sourceOf(text: string): Source {
   return { doc: { sliceString: (from, to) => text.slice(from, to) } };
-}
-
-export interface Place {
-  readonly from: number;
-  readonly to: number;
 }

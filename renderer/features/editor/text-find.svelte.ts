@@ -17,7 +17,7 @@ import { Prec, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers, type Panel, type ViewUpdate } from '@codemirror/view';
 import { findPattern, replacementOf } from '../text/find-pattern.ts';
 import { hiddenRanges } from '../notes/hidden-ranges.ts';
-import type { Place } from '../../../main/shared/links/relink.ts';
+import type { Place } from '../../../main/shared/links/scan.ts';
 
 export interface FindQuery {
   readonly text: string;

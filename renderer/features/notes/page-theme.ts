@@ -213,7 +213,14 @@ export const pageTheme = EditorView.theme({
     cursor: 'pointer',
   },
   '.note-table-bar button:hover': { background: 'var(--surface-hover)', color: 'var(--text)' },
-  '.note-picture img': { verticalAlign: 'middle', maxWidth: '100%', maxHeight: '70vh', borderRadius: '6px' },
+  // Black drawings on a transparent ground would vanish in the dark theme.
+  '.note-picture img': {
+    backgroundColor: 'white',
+    verticalAlign: 'middle',
+    maxWidth: '100%',
+    maxHeight: '70vh',
+    borderRadius: '6px',
+  },
   '.note-waiting': { color: 'var(--text-muted)', fontStyle: 'italic' },
   '.cm-tooltip.cm-tooltip-autocomplete': {
     padding: '0.25rem',

@@ -13,7 +13,7 @@ import { completions, type CompletionParts } from './completions.ts';
 import { pageKeys } from './page-keys.ts';
 import { pageTheme } from './page-theme.ts';
 import { pasting } from './pasting.ts';
-import { targetsIn } from '../../../main/shared/links/relink.ts';
+import { targetsIn } from '../../../main/shared/links/target-places.ts';
 import { CELL_SCOPE } from './table-cell.ts';
 import { tables } from './tables.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';

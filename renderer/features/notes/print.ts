@@ -1,16 +1,14 @@
 /** Renders a whole note as static DOM, for printing and for the clipboard. */
 import { draw, type DrawParts } from './draw.ts';
 import { piecesOf, type Piece } from './pieces.ts';
-import { destinationOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
-
-const NOWHERE = { bucket: '', key: '' };
+import { webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 
 export function renderForPrint(text: string, picture: DrawParts['picture']): readonly (HTMLElement | string)[] {
   return draw(piecesOf(text), {
     picture,
     link(element, target) {
-      const destination = destinationOf(target, NOWHERE);
-      if (destination?.to === 'web') element.href = destination.url;
+      const url = webUrlOf(target);
+      if (url !== undefined) element.href = url;
     },
   });
 }

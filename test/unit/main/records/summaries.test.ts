@@ -11,7 +11,7 @@ test('WN-160 a note shows its first words without its title', () => {
     markdown('# Opening hours\n\n**Monday** to [Friday](x.md)\n', 'desk/opening hours.md'),
     'Monday to Friday',
   );
-  assert.equal(markdown('---\naliases: [Toolbox]\n---\nTwo saws.'), 'Two saws.');
+  assert.equal(markdown('---\naliases: [Toolbox]\n---\n![[a.png]]\n[[Two]] [[Tools|saws]].'), 'Two saws.');
   assert.equal(markdown('---\n\n- [ ] Lamp\n'), 'Lamp');
   assert.equal(markdown('> [!tip] ==Wet== 2\\*4*8 `a\\_b` c == d'), 'Wet 2*4*8 a\\_b c == d');
   assert.equal(markdown('\n\n'), '');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { search, SearchQuery, setSearchQuery } from '@codemirror/search';
 import { EditorState, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { targetsIn } from '../../../../../main/shared/links/relink.ts';
+import { targetsIn } from '../../../../../main/shared/links/target-places.ts';
 import { hiddenRanges } from '../../../../../renderer/features/notes/hidden-ranges.ts';
 
 test('SE-2 a hit opens at the whole word in every script', async () => {
