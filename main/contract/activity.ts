@@ -1,3 +1,4 @@
+import type { KeyName } from './records.ts';
 import type { MemberStatus } from './team.ts';
 
 /** An event as this device observed it. */
@@ -10,6 +11,13 @@ export type ActivityFact =
       readonly by: string;
       readonly writtenAt: string;
       readonly byItself?: true;
+      /**
+       * A move wrote this: `put` at the new key, `delete` or `resolved` at the old one. With a `count` above 1, the entry
+       * stands for that many keys, and `key` is the first.
+       */
+      readonly moved?: true;
+      /** Added to the entry of the old key shortly after it appears. */
+      readonly move?: KeyMove;
     }
   /** A member went offline or came back. */
   | { readonly kind: 'away' | 'back'; readonly member: string }
@@ -21,6 +29,16 @@ export type ActivityFact =
   | { readonly kind: 'dropped' | 'damaged' | 'mended' | 'reaped'; readonly keys: number }
   /** The disk rejected a write. */
   | { readonly kind: 'trouble'; readonly message: string };
+
+export interface KeyMove {
+  readonly to: KeyName;
+  /** ISO 8601, by the mover's clock. */
+  readonly at: string;
+  /** The mover's member id, if it is known. */
+  readonly by?: string;
+  /** Two people moved one note to the entry's key and to `to`. It is now at `to`, and has `otherTitle`. */
+  readonly joins?: true;
+}
 
 export type ActivityEntry = ActivityFact & {
   readonly id: number;

@@ -109,13 +109,16 @@ const versionsSchema = v.object({
   siblings: v.array(versionSchema),
   base: v.optional(versionSchema),
   baseIsOld: v.optional(v.boolean()),
+  movedTo: v.optional(v.unknown()),
 });
 
 /** Whether a conflict needs manual merging. An unreadable response counts as one that does. */
 export function needsManualMerge(answer: unknown): boolean {
   const parsed = v.safeParse(versionsSchema, answer);
   if (!parsed.success) return true;
-  const { siblings, base, baseIsOld } = parsed.output;
+  const { siblings, base, baseIsOld, movedTo } = parsed.output;
+  // The member carries a late edit over to the moved note.
+  if (movedTo !== undefined) return false;
   return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base) === undefined;
 }
 

@@ -90,6 +90,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   keepTitle: {
     params: v.strictObject(keyName),
     http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/keep-title', query: {} },
+    phone: true,
     async handle(host, name) {
       await keepTitle(host.session.moves, name);
       return {};

@@ -4,6 +4,8 @@ import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../contract/index.ts';
 import type { ActivityLog } from '../status/activity.ts';
+import { moveBehind } from '../moves/departures.ts';
+import { ActivityMoves } from '../status/activity-moves.ts';
 import { ActivityFile } from '../status/activity-file.ts';
 import type { TeamCredentials, Log, Parts, Profile } from '../engine/engine.ts';
 import { Leaving } from './leaving.ts';
@@ -36,6 +38,7 @@ export class TeamLifecycle {
   readonly #activityFile: ActivityFile;
   readonly #handlers = new Set<() => void>();
   #session: TeamSession | undefined;
+  #activityMoves: ActivityMoves | undefined;
   #status: string | undefined;
   /** Pending while a stale store is being replaced. */
   #renewing: Promise<void> | undefined;
@@ -109,6 +112,8 @@ export class TeamLifecycle {
     onStarted();
     this.#status = session.engine.standing().status;
     activity.begin(session.engine.members().map(({ record }) => record));
+    this.#activityMoves?.stop();
+    this.#activityMoves = new ActivityMoves(activity, (entry) => moveBehind(session.moves, entry));
     session.engine.onNotice((notice) => {
       activity.notice(notice);
       if (notice.kind === 'members') this.#onMembersChanged();
@@ -143,6 +148,7 @@ export class TeamLifecycle {
     this.#init.seat.stopTrying();
     await this.#leaving.settled();
     await this.#renewing;
+    this.#activityMoves?.stop();
     await this.#session?.stop();
     await this.#activityFile.close();
   }

@@ -14,10 +14,13 @@ import {
   openQuestionsIn,
   type MoveRef,
 } from './marks.ts';
-import { readMoves, type Move, type MovePorts } from './move-log.ts';
+import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
 import { isDeparture, isLive, writeStep } from './writes.ts';
 
-/** The key of the note that last left `name`. `undefined` if no note left, or if another note has been there since. */
+/**
+ * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if
+ * a late edit cannot follow and a user has to decide.
+ */
 export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
@@ -25,7 +28,9 @@ export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState):
   const isLast = (move: Move): boolean => !lineage.moves.some(({ context }) => hasMark(context, departureMark(move)));
   const move = lineage.moves.find(isLast);
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
-  return (await homeAfter(ports, move))?.name ?? move.to;
+  const home = (await homeAfter(ports, move))?.name ?? move.to;
+  const canFollow = isFollowedIn(ports, name.bucket) && ports.settingsOf(home.bucket).resolution !== 'lww';
+  return canFollow || !siblings.some(isLive) ? home : undefined;
 }
 
 export interface TrailVersion extends EarlierVersion {

@@ -26,14 +26,19 @@ export interface Step {
 export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
-  { value, contentType, origin }: Content,
+  content: Content,
   { id, isArrival = false, ...causality }: Step,
 ): Promise<string> {
+  const { value, contentType } = content;
+  const writeId = writeIdOf(content, { id, isArrival });
+  return keys.write({ bucket, key, value, contentType, writeId, ...causality });
+}
+
+export function writeIdOf({ value, contentType, origin }: Content, { id, isArrival = false }: Pick<Step, 'id' | 'isArrival'>): string {
   const isMove = isArrival || contentType === MOVED_TYPE;
   // A version that a user took out of a merge must not be merged automatically at another key either.
   const prefix = origin === 'apart' ? APART : isMove ? MOVED : FOLLOWED;
-  const writeId = prefix + hashOf(...id, contentType, value);
-  return keys.write({ bucket, key, value, contentType, writeId, ...causality });
+  return prefix + hashOf(...id, contentType, value);
 }
 
 export function isLive({ value }: Content): boolean {

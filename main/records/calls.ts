@@ -28,7 +28,8 @@ import {
 } from '../formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../formats/unsaved.ts';
 import { decodeValue } from '../formats/values.ts';
-import { readHistory, withMoves } from '../moves/reads.ts';
+import { withoutLateEdits } from '../moves/late-edits.ts';
+import { movePortsOf, readHistory, withMoves } from '../moves/reads.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { readCopies } from './copies.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
@@ -169,9 +170,11 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     http: { method: 'GET', path: '/v1/conflicts', query: { bucket: 'text', after: 'text', limit: 'number' } },
     phone: true,
     async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
-      const page = await skipEmptyPages(after, (cursor) =>
-        execute(engineOf(host), { kind: 'conflicts', limit, ...filter, ...cursor }, 'conflicts'),
-      );
+      const engine = engineOf(host);
+      const page = await skipEmptyPages(after, async (cursor) => {
+        const { entries, ...rest } = await execute(engine, { kind: 'conflicts', limit, ...filter, ...cursor }, 'conflicts');
+        return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [row.bucket, row.entry]) };
+      });
       return toConflictPage(page);
     },
   },
@@ -280,9 +283,11 @@ interface KeyRange {
 }
 
 function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
-  return skipEmptyPages(after, (cursor) =>
-    execute(engineOf(host), { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor }, 'listed'),
-  );
+  const engine = engineOf(host);
+  return skipEmptyPages(after, async (cursor) => {
+    const { entries, ...rest } = await execute(engine, { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor }, 'listed');
+    return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [range.bucket, row]) };
+  });
 }
 
 interface Page<Cursor> {

@@ -10,6 +10,8 @@ import { essenceOf } from '../formats/charset.ts';
 import type { KeyPage, RecordPage, RecordRow } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
+import { isLateEdit } from '../moves/late-edits.ts';
+import { movePortsOf } from '../moves/reads.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;
@@ -71,6 +73,8 @@ async function readRow(
     (await attempt(engine, { kind: 'get', ...name })) ?? (await attempt(engine, { kind: 'get', ...name, r: 'one' }));
   const { key } = name;
   if (read === undefined) return { key, context: '', siblings: 1 };
+  // The context covers the move's deletion, so an edit of this row would create a second record.
+  if (await isLateEdit(movePortsOf(engine), { bucket: name.bucket, key }, read)) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const [newest] = living.toSorted((a, b) => b.writtenAt - a.writtenAt);
   if (newest?.value === undefined || !isJson(newest.contentType)) return undefined;

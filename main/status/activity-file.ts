@@ -17,6 +17,7 @@ const time = v.pipe(
   v.string(),
   v.check((text) => !Number.isNaN(Date.parse(text))),
 );
+const flag = v.exactOptional(v.literal(true));
 const member = { member: v.string() };
 const keys = { keys: count };
 const write = {
@@ -24,7 +25,11 @@ const write = {
   key: v.string(),
   by: v.string(),
   writtenAt: time,
-  byItself: v.exactOptional(v.literal(true)),
+  byItself: flag,
+  moved: flag,
+  move: v.exactOptional(
+    v.object({ to: v.object({ bucket: v.string(), key: v.string() }), at: time, by: v.exactOptional(v.string()), joins: flag }),
+  ),
 };
 
 /** The fields of each kind of entry. */

@@ -7,7 +7,7 @@
  */
 import type { MemberId, MemberStatus, Notice, TraceEvent } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
-import type { ActivityEntry, ActivityFact, ActivityPage } from '../contract/index.ts';
+import type { ActivityEntry, ActivityFact, ActivityPage, KeyMove } from '../contract/index.ts';
 
 const WRITES_MAX = 300;
 const EVENTS_MAX = 300;
@@ -16,6 +16,12 @@ const JOIN_MS = 5 * 60_000;
 /** Listeners are notified at most this often. */
 const NOTIFY_EVERY_MS = 500;
 const MESSAGE_CHARS_MAX = 500;
+/** In a burst of moves, only this many keys get their own entry. The others share one. */
+const NAMED_MOVES_MAX = 8;
+/** A pause of this length ends a burst. */
+const BURST_PAUSE_MS = 5_000;
+
+export type MovedEntry = Extract<ActivityEntry, { readonly by: string }>;
 
 const IGNORED_KINDS = [
   'alone-again',
@@ -59,6 +65,10 @@ class Recent {
     return entry !== undefined && Math.abs(nowMs - entry.atMs) <= JOIN_MS ? entry : undefined;
   }
 
+  get(id: number): Entry | undefined {
+    return this.#entries.get(id);
+  }
+
   /** Makes the entry the newest, and evicts the oldest if the set is full. */
   keep(entry: Entry): void {
     this.#entries.delete(entry.id);
@@ -100,6 +110,10 @@ export class ActivityLog {
   readonly #writes = new Recent(WRITES_MAX);
   readonly #events = new Recent(EVENTS_MAX);
   readonly #statuses = new Map<MemberId, MemberStatus>();
+  /** The number of moved keys in the current burst, by kind, bucket and writer. */
+  readonly #burst = new Map<string, number>();
+  #burstId = 0;
+  #lastMoveMs = -Infinity;
   readonly #offline = new Set<MemberId>();
   readonly #handlers = new Set<() => void>();
   #timer: NodeJS.Timeout | undefined;
@@ -159,6 +173,7 @@ export class ActivityLog {
     if (notice.kind === 'members' || notice.kind === 'copies' || notice.kind === 'merging' || notice.kind === 'typing')
       return;
     const { kind, bucket, key, by, writtenAt, isMergedByItself: byItself } = notice;
+    if (notice.isMove === true) return this.#move({ kind, bucket, key, by, writtenAt: toIso(writtenAt), moved: true });
     const name = `${byItself === true ? 'merged' : kind}\0${bucket}\0${key}\0${by}`;
     this.#add(this.#writes, name, () => ({
       kind,
@@ -168,6 +183,23 @@ export class ActivityLog {
       writtenAt: toIso(writtenAt),
       ...(byItself && { byItself }),
     }));
+  }
+
+  /** The entries at old keys that lack `move`, oldest first. */
+  movesWithoutTarget(): readonly MovedEntry[] {
+    return this.#writes
+      .after(0)
+      .filter(({ fact }) => 'moved' in fact && fact.kind !== 'put' && fact.move === undefined)
+      .map(toEntry)
+      .filter((entry) => 'by' in entry);
+  }
+
+  setMove(id: number, move: KeyMove): void {
+    const entry = this.#writes.get(id);
+    if (entry === undefined || !('by' in entry.fact)) return;
+    this.#revision += 1;
+    entry.fact = { ...entry.fact, move };
+    this.#publish(this.#writes, entry);
   }
 
   trace(event: TraceEvent): void {
@@ -199,6 +231,24 @@ export class ActivityLog {
       case 'store-failed':
         return this.#trouble(event.message.slice(0, MESSAGE_CHARS_MAX));
     }
+  }
+
+  #move(fact: Extract<ActivityFact, { readonly by: string }>): void {
+    const { kind, bucket, key, by, writtenAt } = fact;
+    const nowMs = this.#wallMs();
+    if (Math.abs(nowMs - this.#lastMoveMs) > BURST_PAUSE_MS) {
+      this.#burst.clear();
+      this.#burstId = this.#revision;
+    }
+    this.#lastMoveMs = nowMs;
+    const source = `moved\0${kind}\0${bucket}\0${by}`;
+    const name = `${source}\0${key}\0${writtenAt}`;
+    if (this.#writes.recent(name, nowMs) !== undefined) return;
+    const count = (this.#burst.get(source) ?? 0) + 1;
+    this.#burst.set(source, count);
+    // Each `resolved` follows a late edit, and may be a note that needs a title.
+    const isNamed = count <= NAMED_MOVES_MAX || kind === 'resolved';
+    this.#add(this.#writes, isNamed ? name : `${source}\0${this.#burstId}`, (before) => before ?? fact);
   }
 
   #trouble(message: string): void {
@@ -245,6 +295,10 @@ export class ActivityLog {
     if (entry.count > 0) entry.fact = factAfter(entry.fact);
     entry.count += 1;
     entry.atMs = atMs;
+    this.#publish(recent, entry);
+  }
+
+  #publish(recent: Recent, entry: Entry): void {
     entry.revision = this.#revision;
     recent.keep(entry);
     if (this.#handlers.size > 0) this.#timer ??= setTimeout(() => this.#notify(), NOTIFY_EVERY_MS).unref();

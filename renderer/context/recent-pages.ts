@@ -1,6 +1,8 @@
 /** The notes most recently opened on this device, newest first. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { guessContentType } from '../../main/shared/content-type.ts';
+import { readKey } from '../../main/shared/reads.ts';
+import { isSameKey } from '../../main/shared/same-key.ts';
 
 const STORAGE_KEY = 'ringleaf.recent';
 const VISITS_MAX = 30;
@@ -47,23 +49,32 @@ export class RecentPages {
   }
 }
 
-/** Drops pages that are known to be gone, and updates the content types. Pages that cannot be checked are kept. */
+/** Follows moves, drops pages that are known to be gone, and updates the content types. Unreadable pages are kept. */
 export async function existingPages(
-  client: Pick<Api, 'keys'>,
+  client: Pick<Api, 'keys' | 'get'>,
   pages: readonly RecentPage[],
 ): Promise<readonly RecentPage[]> {
   const found = await Promise.all(
     pages.map(async (page): Promise<RecentPage | undefined> => {
       const answer = await client
-        .keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true })
+        .keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true, deleted: true })
         .catch(() => undefined);
       // A key sorts first among the keys it is a prefix of.
       const row = answer?.keys[0];
-      if (row?.key === page.key) return { ...page, contentType: row.contentType };
+      if (row?.key === page.key && row.moved === true) return movedPage(client, page).catch(() => page);
+      if (row?.key === page.key) return row.deleted === true ? undefined : { ...page, contentType: row.contentType };
       return answer === undefined || (answer.partial ?? []).length > 0 ? page : undefined;
     }),
   );
-  return found.filter((page) => page !== undefined);
+  const existing = found.filter((page) => page !== undefined);
+  return existing.filter((page, index) => existing.findIndex((other) => isSameKey(other, page)) === index);
+}
+
+async function movedPage(client: Pick<Api, 'get'>, { bucket, key }: KeyName): Promise<RecentPage | undefined> {
+  const { movedTo } = await readKey(client, { bucket, key });
+  if (movedTo === undefined) return undefined;
+  const version = (await readKey(client, movedTo, { here: true })).siblings.find(({ deleted }) => !deleted);
+  return version && { ...movedTo, contentType: version.file?.contentType ?? version.contentType };
 }
 
 function isVisit(one: unknown): one is Visit {

@@ -4,6 +4,7 @@
     CircleCheck,
     CircleOff,
     Eraser,
+    FolderInput,
     GitFork,
     GitMerge,
     HandHelping,
@@ -28,6 +29,7 @@
   const icons = {
     put: PenLine,
     delete: Trash2,
+    moved: FolderInput,
     conflict: GitFork,
     resolved: GitMerge,
     away: CircleOff,

@@ -6,6 +6,7 @@ import type { ActivityEntry } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/date-format.ts';
 import { visible, visibleKey } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
+import { isDeparture, isSameBatch, movesOnce, moveText } from './move-lines.ts';
 
 export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
 
@@ -21,7 +22,7 @@ export interface KeyLink {
 export interface Line {
   /** The id of the line's oldest entry, which is stable as the line grows. */
   readonly id: number;
-  readonly kind: ActivityEntry['kind'];
+  readonly kind: ActivityEntry['kind'] | 'moved';
   readonly topic: Topic;
   /** Time of the newest entry, in ISO 8601. */
   readonly at: string;
@@ -41,6 +42,8 @@ export interface Names {
 
 /** Writes further apart than this get separate lines. */
 const TOGETHER_MS = 10 * 60_000;
+/** Moves further apart than this get separate lines. */
+const BATCH_MS = 5_000;
 /** A write that arrives this long after it was made is shown as delayed. */
 const LATE_MS = 10 * 60_000;
 
@@ -83,7 +86,7 @@ export function linesOf(
   sought = '',
 ): readonly Line[] {
   const words = sought.toLowerCase().split(/\s+/).filter(Boolean);
-  return bundles(unsettled(entries).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
+  return bundles(unsettled(movesOnce(entries)).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
     .map((bundle) => lineOf(bundle, names))
     .filter((line) => {
       const text =
@@ -115,6 +118,7 @@ function isMerged(entry: ActivityEntry): entry is Write & { readonly byItself: t
 }
 
 function topicOf(entry: ActivityEntry): Topic {
+  if (isDeparture(entry)) return entry.move?.joins === true ? 'conflicts' : 'writes';
   return isMerged(entry) ? 'conflicts' : TOPIC_OF[entry.kind];
 }
 
@@ -125,15 +129,24 @@ function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
   for (const entry of entries) {
     // Auto-merges are interleaved with other events, so group this one with the last auto-merge rather than the last
     // event.
-    const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : found.at(-1);
-    const before = last?.at(-1);
+    const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : (batchOf(entry, found) ?? found.at(-1));
+    const before = isDeparture(entry) ? last?.[0] : last?.at(-1);
     if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);
     else found.push([entry]);
   }
   return found;
 }
 
+/** The moves of a folder are interleaved with the rewriting of links. */
+function batchOf<One extends Bundle>(entry: ActivityEntry, found: readonly One[]): One | undefined {
+  return isDeparture(entry) ? found.findLast(([first]) => belong(first, entry)) : undefined;
+}
+
 function belong(later: ActivityEntry, earlier: ActivityEntry): boolean {
+  if (isDeparture(later) || isDeparture(earlier)) {
+    const pauseMs = Date.parse(later.since) - Date.parse(earlier.at);
+    return isDeparture(later) && isDeparture(earlier) && pauseMs <= BATCH_MS && isSameBatch(later, earlier);
+  }
   if (isMerged(later) || isMerged(earlier))
     return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
   if (TOPIC_OF[later.kind] !== 'writes' || later.kind !== earlier.kind || !('by' in later) || !('by' in earlier))
@@ -152,16 +165,16 @@ function lineOf(bundle: Bundle, names: Names): Line {
   const { kind, at } = latest;
   const keys = [
     ...new Map(
-      bundle.flatMap((entry) =>
-        'key' in entry
-          ? [[nameOf(entry), { bucket: entry.bucket, key: entry.key, merges: entry.kind === 'conflict' }] as const]
-          : [],
-      ),
+      bundle.flatMap((entry) => {
+        if (!('key' in entry)) return [];
+        const { bucket, key } = entry.move?.to ?? entry;
+        return [[nameOf(entry), { bucket, key, merges: entry.kind === 'conflict' }] as const];
+      }),
     ).values(),
   ];
   return {
     id: oldest.id,
-    kind: isMerged(latest) ? 'resolved' : kind,
+    kind: isDeparture(latest) ? 'moved' : isMerged(latest) ? 'resolved' : kind,
     topic: topicOf(latest),
     at,
     keys,
@@ -172,7 +185,9 @@ function lineOf(bundle: Bundle, names: Names): Line {
 type LineText = Pick<Line, 'words' | 'detail'>;
 
 function textOf(bundle: Bundle, names: Names): LineText {
-  const [entry] = bundle;
+  const [entry, ...others] = bundle;
+  if (isDeparture(entry))
+    return moveText([entry, ...others.filter(isDeparture)], (by) => (by === names.self ? null : names.writerOf(by)));
   const name = 'member' in entry ? memberName(entry.member, names) : '';
   switch (entry.kind) {
     case 'put':

@@ -60,6 +60,28 @@ export default {
       [resolved] { $name } hat { $what } zusammengeführt
      *[put] { $name } hat { $what } geschrieben
     }`,
+    renamed: `{ $who ->
+      [you] Sie haben { $from } in { $to } umbenannt
+     *[other] { $name } hat { $from } in { $to } umbenannt
+    }`,
+    moved: `{ $who ->
+      [you] Sie haben { $from } nach { $to } verschoben
+     *[other] { $name } hat { $from } nach { $to } verschoben
+    }`,
+    movedAway: `{ $who ->
+      [you] Sie haben { $from } umbenannt oder verschoben
+     *[other] { $name } hat { $from } umbenannt oder verschoben
+    }`,
+    movedFolder: `{ $who ->
+      [you] Sie haben { $count } Einträge von { $from } nach { $to } verschoben
+     *[other] { $name } hat { $count } Einträge von { $from } nach { $to } verschoben
+    }`,
+    movedMany: `{ $who ->
+      [you] Sie haben { $count } Einträge aus { $folder } umbenannt oder verschoben
+     *[other] { $name } hat { $count } Einträge aus { $folder } umbenannt oder verschoben
+    }`,
+    renamedTwice: 'Eine Notiz wurde sowohl in { $to } als auch in { $from } umbenannt',
+    renamedTwiceDetail: 'Es bleibt eine Notiz. Sie fragt nach ihrem Titel, bis jemand gewählt hat.',
     saves: '{ $count }-mal gespeichert.',
     arrived: `{ $kind ->
       [delete] { $what } als gelöscht angekommen ({ $name })

@@ -58,6 +58,28 @@ export const t = translator('diagnostics', {
     [resolved] { $name } merged { $what }
    *[put] { $name } wrote { $what }
   }`,
+  renamed: `{ $who ->
+    [you] You renamed { $from } to { $to }
+   *[other] { $name } renamed { $from } to { $to }
+  }`,
+  moved: `{ $who ->
+    [you] You moved { $from } to { $to }
+   *[other] { $name } moved { $from } to { $to }
+  }`,
+  movedAway: `{ $who ->
+    [you] You renamed or moved { $from }
+   *[other] { $name } renamed or moved { $from }
+  }`,
+  movedFolder: `{ $who ->
+    [you] You moved { $count } records from { $from } to { $to }
+   *[other] { $name } moved { $count } records from { $from } to { $to }
+  }`,
+  movedMany: `{ $who ->
+    [you] You renamed or moved { $count } records of { $folder }
+   *[other] { $name } renamed or moved { $count } records of { $folder }
+  }`,
+  renamedTwice: 'One note was renamed to both { $to } and { $from }',
+  renamedTwiceDetail: 'It is still one note. It asks for its title until somebody has chosen.',
   saves: '{ $count } saves.',
   arrived: `{ $kind ->
     [delete] { $what } arrived as deleted from { $name }

@@ -13,6 +13,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { charsetChoices } from '../../client/charsets.ts';
   import { getOfflineDevices } from '../copies/offline-devices.svelte.ts';
+  import TitleQuestion from './TitleQuestion.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -63,6 +64,7 @@
     {/snippet}
   </Banner>
 {/if}
+{#if entry.read?.otherTitle !== undefined}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
 {#if entry.saveError !== null}
   <Banner tone="danger" testid="save-error">
     <strong>{t('notSaved')}</strong>

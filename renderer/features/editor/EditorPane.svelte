@@ -152,12 +152,11 @@
 <InvalidJsonDialog {entry} />
 {#if showHistory}
   {#await historyDrawer() then drawer}
-    {#if drawer !== null}<drawer.default
-        {bucket}
-        {entryKey}
-        onWritten={() => void entry.showRestored()}
-        onClose={() => (showHistory = false)}
-      />{/if}
+    {#if drawer !== null}
+      {#key JSON.stringify([bucket, entryKey])}
+        <drawer.default {bucket} {entryKey} onWritten={() => void entry.showRestored()} onClose={() => (showHistory = false)} />
+      {/key}
+    {/if}
   {/await}
 {/if}
 

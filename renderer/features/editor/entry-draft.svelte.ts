@@ -177,6 +177,8 @@ export class EntryDraft {
   #show(draft: Draft, read: ReadResult): void {
     const isUpToDate = this.#text.showDraft(draft, read);
     this.isRestored = true;
-    if (!isUpToDate && !(draft.saved !== undefined && this.#context.merge(read))) this.#text.setRemoteVersion(read);
+    // The draft of a moved note is merged at its new key.
+    if (isUpToDate || read.movedTo !== undefined) return;
+    if (!(draft.saved !== undefined && this.#context.merge(read))) this.#text.setRemoteVersion(read);
   }
 }

@@ -1,8 +1,9 @@
 /** Opens a key: reads it, then restores its draft or applies the template of a new key. */
 import type { ReadResult } from '../../../main/contract/index.ts';
+import { visible } from '../../../main/shared/visible.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { merged, readOrBegin } from '../../client/reading.ts';
-import type { KeyKind } from '../../context/overlays.svelte.ts';
+import type { KeyKind, NewKey } from '../../context/overlays.svelte.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { unreadableText, type Unreadable } from '../copies/unreadable.ts';
 import { templateOf, typeOf } from '../forms/templates.ts';
@@ -11,6 +12,8 @@ import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from './entry-draft.svelte.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
+import { t } from './messages.ts';
+import type { MoveFollower } from './move-follower.ts';
 import type { RemoteChanges } from './remote-changes.ts';
 
 interface OpeningContext extends EntryContext {
@@ -18,6 +21,7 @@ interface OpeningContext extends EntryContext {
   readonly saving: Readonly<EntrySaving>;
   readonly draft: Readonly<EntryDraft>;
   readonly remote: RemoteChanges;
+  readonly follower: MoveFollower;
   /** The previous editor of this key in this window, if it was closed with unsaved edits. */
   readonly previous: ClosedEntry | undefined;
 }
@@ -27,7 +31,7 @@ export class EntryOpening {
   /** While a key is unreadable, many events trigger a load. */
   readonly load = oneAtATime(() => this.#load());
   error = $state<string | null>(null);
-  /** Set if the read failed only because the devices with the key are offline. */
+  /** Set if the read failed only because the devices with the key are offline, or a move is still arriving. */
   offline = $state.raw<Unreadable | null>(null);
   /** Whether the local copy is shown while other devices are still being queried. */
   isConfirming = $state(false);
@@ -39,18 +43,29 @@ export class EntryOpening {
   }
 
   async #load(): Promise<void> {
-    const { app, text, copies, draft, remote, isClosed } = this.#context;
+    const { app, name, text, copies, draft, remote, follower, previous, isClosed } = this.#context;
     // A refresh keeps the edits made since the first read.
     if (text.read !== null) return remote.refresh();
     try {
       const read = await this.#read();
-      const found = await draft.find(read);
+      const [found, moved] = await Promise.all([draft.find(read), follower.find(read)]);
       if (isClosed()) return;
+      const begun = app.overlays.takeNewKey(name());
+      // A user may give a new note the title that another note has left.
+      const move = begun?.savesAtOnce === true || previous?.saving.mustExist === true ? null : moved;
+      if (move?.read === null) {
+        this.offline = { title: t('moveArriving'), text: t('moveArrivingText', { title: visible(move.to.key) }) };
+        this.error = this.offline.text;
+        return;
+      }
+      const hasEdits = found.draft !== null || found.inputs.length > 0;
+      if (move !== null && !hasEdits) return follower.redirect(move);
       this.error = null;
       this.isConfirming = read.maybeStale === true;
       remote.show(read);
       draft.restore(found, read);
-      this.#applyTemplate();
+      if (move === null) this.#applyTemplate(begun);
+      else follower.follow(move);
       copies.refreshNow();
       if (this.isConfirming) await remote.refresh().finally(() => (this.isConfirming = false));
     } catch (error) {
@@ -69,9 +84,8 @@ export class EntryOpening {
   }
 
   /** Starts a new key as the kind that the user chose. An existing value or draft takes precedence. */
-  #applyTemplate(): void {
-    const { app, name, text, saving, draft } = this.#context;
-    const begun = app.overlays.takeNewKey(name());
+  #applyTemplate(begun: NewKey | null): void {
+    const { text, saving, draft } = this.#context;
     if (begun === null || text.current !== null || text.dirty) return;
     const { kind, savesAtOnce } = begun;
     this.startedAs = kind;

@@ -3,7 +3,7 @@
  * `Entry` connects these parts:
  *
  *   entry-opening   the first read           remote-changes   other people's saves
- *   key-text        text and versions        remote-rename    a rename by someone else
+ *   key-text        text and versions        move-follower    a move by someone else
  *   entry-saving    saves and retries        entry-copies     which devices have a copy
  *   entry-draft     unsaved edits on disk    closed-entries   unsaved edits after closing
  *
@@ -26,8 +26,9 @@ import { EntryDraft, type UndoDiscard } from './entry-draft.svelte.ts';
 import { EntryOpening } from './entry-opening.svelte.ts';
 import { EntrySaving } from './entry-saving.svelte.ts';
 import { KeyText, type Collaborators } from './key-text.svelte.ts';
+import { MoveFollower } from './move-follower.ts';
 import { RemoteChanges } from './remote-changes.ts';
-import { RemoteRename } from './remote-rename.ts';
+import { UnmarkedRename } from './unmarked-rename.ts';
 
 export class Entry {
   #name: KeyName = $state.raw({ bucket: '', key: '' });
@@ -38,7 +39,8 @@ export class Entry {
   readonly #saving: Readonly<EntrySaving>;
   readonly draft: Readonly<EntryDraft>;
   readonly #remote: RemoteChanges;
-  readonly #rename: RemoteRename;
+  readonly #follower: MoveFollower;
+  readonly #rename: UnmarkedRename;
   readonly #opening: Readonly<EntryOpening>;
   readonly #unsubscribes: readonly Unsubscribe[];
   #isClosed = false;
@@ -106,14 +108,26 @@ export class Entry {
       },
     }));
     const draft = (this.draft = new EntryDraft({ ...context, saving, previous }));
-    const parts = { ...context, copies, saving, draft };
+    const follower = (this.#follower = new MoveFollower({
+      ...context,
+      saving,
+      show: (read) => this.#remote.show(read),
+      onMoved: (to) => this.#onMoved(to),
+    }));
+    const parts = { ...context, copies, saving, draft, follower };
     this.#remote = new RemoteChanges({
       ...parts,
       collaborators,
       onAllSaved: () => closedEntries.remove(this),
       onNewVersion: () => this.#rename.onNewVersion(),
     });
-    this.#rename = new RemoteRename({ ...parts, onRenamed: (to, read) => this.#onRenamed(to, read) });
+    this.#rename = new UnmarkedRename({
+      ...parts,
+      onRenamed: (to, read) => {
+        this.#remote.apply(read);
+        this.#onMoved(to);
+      },
+    });
     this.#opening = new EntryOpening({ ...parts, remote: this.#remote, previous });
     this.#unsubscribes = [
       app.onEvent((event) => this.#onEvent(event)),
@@ -326,6 +340,7 @@ export class Entry {
     this.#saving.forgetUnconfirmed();
     this.#remote.show(this.remoteVersion);
     this.#copies.refreshNow();
+    this.#follower.retry();
     return undo;
   }
 
@@ -333,7 +348,15 @@ export class Entry {
     if (this.remoteVersion !== null) return this.takeRemote();
     const undo = this.draft.discard();
     if (this.read !== null) this.#remote.show(this.read);
+    this.#follower.retry();
     return undo;
+  }
+
+  /** Answers `ReadResult.otherTitle` in favour of the current title. */
+  async keepTitle(): Promise<void> {
+    await this.settle();
+    await this.#app.client.keepTitle(this.#name);
+    await this.#remote.refresh();
   }
 
   /** Shows what the user restored from the history, even a deletion, unless there are unsaved edits. */
@@ -357,7 +380,8 @@ export class Entry {
   #onEvent(event: ApiEvent): void {
     if (event.type !== 'copies' && !isChange(event)) return;
     if (event.bucket !== this.bucket || event.key !== this.key) {
-      if (event.type === 'put') this.#rename.onOtherPut(event);
+      if (event.type !== 'copies' && this.#follower.isDestination(event)) void this.load();
+      else if (event.type === 'put') this.#rename.onOtherPut(event);
     } else if (event.type === 'copies') {
       if (this.read !== null) this.#copies.onEvent(event, this.saving);
     } else if (this.read === null) {
@@ -366,9 +390,8 @@ export class Entry {
     } else if (event.context !== this.read.context) void this.#remote.refresh();
   }
 
-  #onRenamed(name: KeyName, read: ReadResult): void {
-    this.#name = name;
-    this.#remote.apply(read);
+  #onMoved({ bucket, key }: KeyName): void {
+    this.#name = { bucket, key };
     this.draft.onRenamed();
     this.#copies.refreshNow();
   }

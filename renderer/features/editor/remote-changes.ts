@@ -7,12 +7,14 @@ import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from './entry-draft.svelte.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { Collaborators } from './key-text.svelte.ts';
+import type { MoveFollower } from './move-follower.ts';
 import { hasArrived } from './was-saved.ts';
 
 interface RemoteContext extends EntryContext {
   readonly copies: Readonly<EntryCopies>;
   readonly saving: Readonly<EntrySaving>;
   readonly draft: Readonly<EntryDraft>;
+  readonly follower: MoveFollower;
   readonly collaborators: () => Collaborators | null;
   /** Called when a remote version contains all local edits. */
   readonly onAllSaved: () => void;
@@ -27,13 +29,14 @@ export class RemoteChanges {
   }
 
   async refresh(): Promise<void> {
-    const { app, name, text, copies, saving, draft, isClosed, onNewVersion } = this.#context;
+    const { app, name, text, copies, saving, draft, follower, isClosed, onNewVersion } = this.#context;
     if (saving.deferRefresh()) return;
     const before = text.read;
     const read = await readKey(app.client, name())
       .then((found) => merged(app.client, name(), found))
       .catch(() => null);
     if (read === null) return;
+    const move = await follower.find(read);
     const sent = saving.unconfirmed;
     const base = { context: before?.context ?? '', saved: text.savedText };
     const isSentSaved =
@@ -44,6 +47,7 @@ export class RemoteChanges {
     if (isClosed() && !isSentSaved) return;
     if (saving.isRunning || text.read !== before) return this.refresh();
     if (isSentSaved) saving.onArrived();
+    if (move !== null) return isClosed() ? undefined : follower.follow(move);
     if (read.context === before?.context) return text.confirm(read);
     if (text.isStale(read)) return;
     this.apply(read);

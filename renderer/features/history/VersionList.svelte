@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the versions, newest first, with author, device and time. */
-  import { GitMerge, Trash2 } from '@lucide/svelte';
+  import { FolderInput, GitMerge, Trash2 } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -17,6 +17,13 @@
   const saveNow = $derived(history.saves.get(history.current?.dot ?? ''));
 </script>
 
+{#snippet move(dot: string)}
+  {@const label = history.moves.get(dot)}
+  {#if label !== undefined}<span class="moved" data-testid="history-moved">
+      <FolderInput size={13} aria-hidden="true" />{label}
+    </span>{/if}
+{/snippet}
+
 <div class="versions">
   {#if history.current !== null}
     {@const name = writerText(writerOf(history.current))}
@@ -28,6 +35,7 @@
           app.clock.nowMs,
         )}
       </span>
+      {@render move(history.current.dot)}
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
     </div>
   {/if}
@@ -62,6 +70,7 @@
         {#if version.origin === 'merged'}<span class="merged">
             <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
           </span>{/if}
+        {@render move(version.dot)}
         {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />{t('deletion')}</span>{/if}
         {#if save !== undefined}<ChangedFields {save} />{/if}
       </div>
@@ -129,6 +138,7 @@
     white-space: nowrap;
   }
   .merged,
+  .moved,
   .deleted {
     display: flex;
     gap: var(--space-1);
@@ -136,6 +146,12 @@
     grid-column: 2;
     color: var(--text-muted);
     font-size: var(--size-xs);
+  }
+  .moved {
+    overflow-wrap: anywhere;
+  }
+  .moved :global(svg) {
+    flex: none;
   }
   .deleted {
     color: var(--danger);

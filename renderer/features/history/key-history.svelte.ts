@@ -10,6 +10,7 @@ import type {
   UndeletedKey,
 } from '../../../main/contract/index.ts';
 import { compare } from './compare.ts';
+import { moveLabels } from './earlier-names.ts';
 import { recordSaves } from './record-saves.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
 import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
@@ -87,7 +88,12 @@ export class KeyHistory {
       this.loaded?.kept?.historyVersions ?? 0,
     ),
   );
+  readonly moves = $derived.by(() =>
+    moveLabels(this.name, [...(this.current === null ? [] : [this.current]), ...this.versions]),
+  );
   readonly canRestore = $derived(
+    // A write to a key that its note has left would create a second note.
+    this.loaded?.current.movedTo === undefined &&
     this.chosen !== null &&
       !this.chosen.deleted &&
       !this.restoring &&

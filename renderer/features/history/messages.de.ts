@@ -169,6 +169,8 @@ export default {
     backToFolder: 'Zurück zu { $folder }',
     trashKeys: '<move/> zum Auswählen, <undelete/> zum Wiederherstellen, <open/> für den Verlauf',
     earlierVersions: 'Frühere Versionen, die neueste zuerst',
+    renamedFrom: 'Umbenannt, vorher { $title }',
+    movedFrom: 'Verschoben aus { $place }',
     mergedByItself: 'Automatisch zusammengeführt',
     deletion: 'Löschung',
     currentDeletedBy: 'gelöscht von { $name }',

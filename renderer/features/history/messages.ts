@@ -162,6 +162,8 @@ export const t = translator('history', {
   backToFolder: 'Back to { $folder }',
   trashKeys: '<move/> to choose, <undelete/> to bring back, <open/> for the history',
   earlierVersions: 'Earlier versions, newest first',
+  renamedFrom: 'Renamed from { $title }',
+  movedFrom: 'Moved from { $place }',
   mergedByItself: 'Merged by itself',
   deletion: 'Deletion',
   currentDeletedBy: 'deleted by { $name }',

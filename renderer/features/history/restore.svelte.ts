@@ -97,7 +97,7 @@ export class FolderRestore {
       const page = await this.#api
         .keys({ bucket: this.bucket, deleted: true, limit: ROWS_A_PAGE, ...(after !== undefined && { after }) })
         .catch(() => undefined);
-      rows.push(...(page?.keys ?? []));
+      rows.push(...(page?.keys ?? []).filter(({ moved }) => moved !== true));
       after = page?.next;
       isWhole = page !== undefined && after === undefined;
     }

@@ -5,7 +5,7 @@
 import type { Api, ApiEvent, BucketInfo, KeyName, KeyPage, KeyRow } from '../../../main/contract/index.ts';
 import { type UndoApi, deleteAgain } from './undo.ts';
 import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
-import { isChange, messageOf } from '../../client/client.ts';
+import { CallError, isChange, messageOf } from '../../client/client.ts';
 import { withoutKey, withRow } from '../../client/key-tree.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
@@ -89,7 +89,8 @@ export class Trash {
         );
       });
     } catch (error) {
-      const words = hasCode(error, 'NOT_FOUND') ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
+      const isMoved = error instanceof CallError && error.body?.movedTo !== undefined;
+      const words = hasCode(error, 'NOT_FOUND') && !isMoved ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
       this.refusal = { key, words };
     } finally {
       this.busy = null;
@@ -146,5 +147,5 @@ export class Trash {
 }
 
 function isDeleted(row: KeyRow): boolean {
-  return row.deleted === true;
+  return row.deleted === true && row.moved !== true;
 }

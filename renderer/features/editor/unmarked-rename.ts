@@ -1,6 +1,6 @@
 /**
- * Keeps a key open under its new name when someone else renames or moves it. In the store, a rename is a new key with
- * the same content plus a deletion, and the two events arrive in either order.
+ * Follows a rename by a member of release 0.1 or earlier. Such a rename is a new key with the same content plus an
+ * ordinary deletion, and the two events arrive in either order.
  */
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import type { Client } from '../../client/client.ts';
@@ -15,13 +15,15 @@ import type { EntryContext } from './entry-context.ts';
 const RECENT_PUTS_MAX = 100;
 /** The longest time between copy and deletion, by the clock of the device that wrote both. */
 const APART_MS_MAX = 10_000;
+/** Later releases mark every move, so their ordinary deletions are never renames. */
+const UNMARKED_RELEASE = /^0\.[01]\./;
 
 interface RenameContext extends EntryContext {
   readonly saving: { readonly isRunning: boolean };
   readonly onRenamed: (to: KeyName, read: ReadResult) => void;
 }
 
-export class RemoteRename {
+export class UnmarkedRename {
   readonly #context: RenameContext;
   /** Other keys that were written recently, newest first. One of them may be the new name. */
   #recentPuts: readonly KeyName[] = [];
@@ -45,6 +47,8 @@ export class RemoteRename {
     const { current, remoteVersion } = text;
     const [tombstone, ...others] = remoteVersion?.siblings ?? [];
     if (current === null || tombstone?.deleted !== true || others.length > 0 || app.moves.isMoving(name())) return;
+    const release = app.members.find(({ memberId }) => memberId === tombstone.writtenBy)?.release ?? null;
+    if (tombstone.origin === 'moved' || (release !== null && !UNMARKED_RELEASE.test(release))) return;
     const copy = await findCopy(app.client, candidates, current, tombstone);
     if (copy === undefined || isClosed() || saving.isRunning || text.remoteVersion !== remoteVersion) return;
     if (app.moves.follow(name(), copy.name, writerText(writerOf(tombstone)))) onRenamed(copy.name, copy.read);

@@ -1,0 +1,29 @@
+/** Looks up the move behind a deletion, for the list of changes. */
+import type { KeyMove, KeyName } from '../contract/index.ts';
+import { toIso } from '../engine/outcomes.ts';
+import { Lineage } from './lineage.ts';
+import { departureMark, hasMark, logOf } from './marks.ts';
+import { readMoves, type MovePorts } from './move-log.ts';
+import { DEPARTED, isDeparture, writeIdOf } from './writes.ts';
+
+/** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
+export async function moveBehind(
+  ports: MovePorts,
+  deletion: KeyName & { readonly by: string; readonly writtenAt: string },
+): Promise<KeyMove | undefined> {
+  const name = { bucket: deletion.bucket, key: deletion.key };
+  const { siblings, versions } = await ports.keys.history(name);
+  const departures = [...siblings, ...versions].filter(isDeparture);
+  const written = departures.find(
+    ({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt,
+  );
+  if (written === undefined) return undefined;
+  const { moves, isComplete } = new Lineage(written.past, await readMoves(ports, logOf(name)));
+  const move = moves.find((one) => !moves.some(({ context }) => hasMark(context, departureMark(one))));
+  if (move === undefined || !isComplete) return undefined;
+  const facts = { to: move.to, at: toIso(move.at) };
+  if (move.fork !== undefined) return { ...facts, joins: true };
+  // A member that carries a late edit over writes the deletion again. Only the first one names the mover.
+  const first = departures.find(({ writeId }) => writeId === writeIdOf(DEPARTED, { id: [move.id] }));
+  return { ...facts, ...(first && { by: first.writtenBy }) };
+}

@@ -1,0 +1,64 @@
+<script lang="ts">
+  /** Asks which title a note should keep after two people have renamed it differently. */
+  import type { KeyName } from '../../../main/contract/index.ts';
+  import { visible, visibleKey } from '../../../main/shared/visible.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import { notify } from '../../ui/notices.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    entry: Entry;
+    other: KeyName;
+  }
+  let { entry, other }: Props = $props();
+  const { moves } = getApp();
+  let isBusy = $state(false);
+
+  function titleOf({ bucket, key }: KeyName): string {
+    return other.bucket === entry.bucket ? visible(key) : visibleKey(bucket, key);
+  }
+
+  async function answer(choose: () => Promise<void>): Promise<void> {
+    if (isBusy) return;
+    isBusy = true;
+    await choose().catch((error: unknown) => notify('error', messageOf(error)));
+    isBusy = false;
+  }
+
+  async function useOther(): Promise<void> {
+    const isMoved = await moves.move({ bucket: entry.bucket, key: entry.key, isFolder: false }, other);
+    if (!isMoved) throw new Error(moves.error ?? t('renameFailed'));
+  }
+</script>
+
+<Banner tone="info" testid="other-title">
+  {t('alsoRenamed', { title: titleOf(other) })}
+  <span class="answers">
+    <Button data-testid="keep-title" onclick={() => void answer(() => entry.keepTitle())}>
+      {t('keepTitle', { title: titleOf(entry) })}
+    </Button>
+    <Button data-testid="use-title" onclick={() => void answer(useOther)}>
+      {t('useTitle', { title: titleOf(other) })}
+    </Button>
+  </span>
+</Banner>
+
+<style>
+  /* A title can be longer than a line, so the buttons wrap. */
+  .answers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    padding-top: var(--space-2);
+  }
+  .answers :global(button) {
+    max-width: 100%;
+    padding-block: var(--space-1);
+    overflow-wrap: anywhere;
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,94 @@
+/**
+ * Keeps a note open when someone else renames or moves it.
+ *
+ * The editor never adopts the context of the old key's deletion, because a save with it would create a second note.
+ * Until it has followed, it saves with the context from before the move, and the member carries those saves over.
+ */
+import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
+import { readKey } from '../../../main/shared/reads.ts';
+import { isSameKey } from '../../../main/shared/same-key.ts';
+import { visible, visibleKey } from '../../../main/shared/visible.ts';
+import { merged } from '../../client/reading.ts';
+import { newest } from '../../client/sibling.ts';
+import { writerOf, writerText } from '../../client/writer.ts';
+import { notify } from '../../ui/notices.ts';
+import type { EntryContext } from './entry-context.ts';
+import { t } from './messages.ts';
+
+export interface FoundMove {
+  readonly to: KeyName;
+  readonly by: string;
+  /** The note at its new key. `null` until the note and all its late edits have arrived there. */
+  readonly read: ReadResult | null;
+}
+
+interface FollowerContext extends EntryContext {
+  readonly saving: { readonly mustExist: boolean };
+  /** Replaces the text with a version. */
+  readonly show: (read: ReadResult) => void;
+  readonly onMoved: (to: KeyName) => void;
+}
+
+export class MoveFollower {
+  readonly #context: FollowerContext;
+  #destination: KeyName | undefined;
+
+  constructor(context: FollowerContext) {
+    this.#context = context;
+  }
+
+  /** Whether the editor is waiting to follow its note to this key. */
+  isDestination(name: KeyName): boolean {
+    return this.#destination !== undefined && isSameKey(this.#destination, name);
+  }
+
+  /** Returns `null` unless the note of `read` has moved. */
+  async find({ movedTo: to, siblings }: ReadResult): Promise<FoundMove | null> {
+    this.#destination = to;
+    const departure = newest(siblings.filter(({ origin, deleted }) => deleted && origin === 'moved'));
+    if (to === undefined || departure === null) return null;
+    const { client } = this.#context.app;
+    const hasLateEdit = siblings.some(({ deleted }) => !deleted);
+    const read = hasLateEdit
+      ? null
+      : await readKey(client, to)
+          .then((found) => merged(client, to, found))
+          .catch(() => null);
+    // The new key may still hold the deletion of an earlier move.
+    const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;
+    return { to, by: writerText(writerOf(departure)), read: hasArrived ? read : null };
+  }
+
+  /** Switches to the new key. Edits that cannot be merged there keep the editor at the old key until they are saved. */
+  follow({ to, by, read }: FoundMove): void {
+    const { app, name, text, merge, show, onMoved } = this.#context;
+    if (read === null || this.#isNewNote || app.moves.isMoving(name())) return;
+    if (!merge(read)) {
+      if (text.dirty) return;
+      show(read);
+    }
+    app.moves.follow(name(), to, by);
+    this.#destination = undefined;
+    onMoved(to);
+  }
+
+  /** Opens the new key in place of the old one. Its editor starts afresh, with that key's own draft. */
+  redirect({ to }: FoundMove): void {
+    const { app, name } = this.#context;
+    const titleOf = ({ bucket, key }: KeyName): string =>
+      to.bucket === name().bucket ? visible(key) : visibleKey(bucket, key);
+    if (!app.moves.isMoving(name())) notify('info', t('openedMoved', { from: titleOf(name()), to: titleOf(to) }));
+    app.router.replace({ screen: 'keys', ...to });
+  }
+
+  /** Call when edits were discarded, since they may have kept the editor at the old key. */
+  retry(): void {
+    if (this.#destination !== undefined) void this.#context.refresh();
+  }
+
+  /** Whether the text may be a new note with the old title. The member tells by the context of its save. */
+  get #isNewNote(): boolean {
+    const { text, saving } = this.#context;
+    return text.current === null && text.savedText === '' && (text.dirty || saving.mustExist);
+  }
+}
