@@ -34,7 +34,10 @@ export function writeStep(
   return keys.write({ bucket, key, value, contentType, writeId, ...causality });
 }
 
-export function writeIdOf({ value, contentType, origin }: Content, { id, isArrival = false }: Pick<Step, 'id' | 'isArrival'>): string {
+export function writeIdOf(
+  { value, contentType, origin }: Content,
+  { id, isArrival = false }: Pick<Step, 'id' | 'isArrival'>,
+): string {
   const isMove = isArrival || contentType === MOVED_TYPE;
   // A version that a user took out of a merge must not be merged automatically at another key either.
   const prefix = origin === 'apart' ? APART : isMove ? MOVED : FOLLOWED;

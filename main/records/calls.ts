@@ -172,8 +172,15 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
       const engine = engineOf(host);
       const page = await skipEmptyPages(after, async (cursor) => {
-        const { entries, ...rest } = await execute(engine, { kind: 'conflicts', limit, ...filter, ...cursor }, 'conflicts');
-        return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [row.bucket, row.entry]) };
+        const { entries, ...rest } = await execute(
+          engine,
+          { kind: 'conflicts', limit, ...filter, ...cursor },
+          'conflicts',
+        );
+        return {
+          ...rest,
+          entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [row.bucket, row.entry]),
+        };
       });
       return toConflictPage(page);
     },
@@ -285,7 +292,11 @@ interface KeyRange {
 function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
   const engine = engineOf(host);
   return skipEmptyPages(after, async (cursor) => {
-    const { entries, ...rest } = await execute(engine, { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor }, 'listed');
+    const { entries, ...rest } = await execute(
+      engine,
+      { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor },
+      'listed',
+    );
     return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [range.bucket, row]) };
   });
 }

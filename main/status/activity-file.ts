@@ -28,7 +28,12 @@ const write = {
   byItself: flag,
   moved: flag,
   move: v.exactOptional(
-    v.object({ to: v.object({ bucket: v.string(), key: v.string() }), at: time, by: v.exactOptional(v.string()), joins: flag }),
+    v.object({
+      to: v.object({ bucket: v.string(), key: v.string() }),
+      at: time,
+      by: v.exactOptional(v.string()),
+      joins: flag,
+    }),
   ),
 };
 

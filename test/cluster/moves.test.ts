@@ -185,6 +185,28 @@ test('MV-7 a backup keeps moved keys apart from deleted ones', TIMEOUT, async ()
   }
 });
 
+test('MV-34 a late edit is listed as a conflict only where it cannot follow', TIMEOUT, async () => {
+  for (const bucket of ['notes', 'manual']) {
+    const headers = { 'content-type': 'text/markdown' };
+    const first = await writeToAll(ada(), path('Late.md', bucket), { headers, body: 'one' });
+    await post('/v1/move', { from: { bucket, key: 'Late.md' }, to: { bucket, key: 'Later.md' } });
+    const context = String(first.headers['x-causal-context']);
+    await writeToAll(ada(), path('Late.md', bucket), {
+      headers: { ...headers, 'x-causal-context': context },
+      body: 'two',
+    });
+    const { conflicts } = (await ada().ask('GET', `/v1/conflicts?bucket=${bucket}`)).json();
+    const { keys } = (await ada().ask('GET', `/v1/buckets/${bucket}/keys?prefix=Late.md`)).json();
+    assert.deepEqual([conflicts.length, keys.length], bucket === 'manual' ? [1, 1] : [0, 0], bucket);
+    if (bucket === 'manual') {
+      const conflict = await read('Late.md', bucket);
+      assert.equal(conflict.json().movedTo, undefined);
+      const seen = { 'x-causal-context': String(conflict.headers['x-causal-context']) };
+      await writeToAll(ada(), path('Late.md', bucket), { headers: seen }, 'DELETE');
+    }
+  }
+});
+
 test('MV-10 a sentence that was added apart follows a rename', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await ben().stop();

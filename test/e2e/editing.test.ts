@@ -105,26 +105,20 @@ test('WN-131 undo does not revert a teammate’s change', TIMEOUT, async () => {
 });
 
 test('WN-233 editing continues after a teammate renames the note', TIMEOUT, async () => {
-  const context = await write('Plan', 'one\ntwo\n');
+  await write('Plan', 'one\ntwo\n');
   const opened = await openKey('Plan');
   const { page } = opened;
   await page.getByTestId('editor-text').getByText('one').click();
   await page.keyboard.press('End');
-  await write('Plan-2027', 'one\ntwo\n', { by: 1 });
-  const { status } = await answered(() =>
-    stage.member(1).ask('DELETE', '/v1/buckets/desk/keys/Plan', { headers: { 'x-causal-context': context } }),
-  );
-  assert.equal(status, 200);
+  const body = JSON.stringify({ from: { bucket: 'desk', key: 'Plan' }, to: { bucket: 'desk', key: 'Plan-2027' } });
+  assert.equal((await stage.member(1).ask('POST', '/v1/move', { body })).status, 200);
   await page.getByTestId('title').filter({ hasText: 'Plan-2027' }).waitFor();
   await page.keyboard.type(', mine');
   await save(page);
   assert.equal(await valueOf('Plan-2027'), 'one, mine\ntwo\n');
   assert.equal((await answered(() => stage.member(1).ask('GET', '/v1/buckets/desk/keys/Plan?r=all'))).status, 404);
   assert.equal(await page.getByTestId('changed-elsewhere').count(), 0);
-  await goTo(page, '#/keys/desk/Plan');
-  await page.getByTestId('last-editor').filter({ hasText: 'Deleted by' }).waitFor();
 
-  await goTo(page, '#/keys/desk/Plan-2027');
   await write('taken', 'one');
   await page.getByTestId('title').click();
   await page.getByTestId('title-edit').fill('taken');

@@ -66,7 +66,7 @@ test('MV-30 MV-32 a sentence typed apart follows a rename, and the old title sta
   assert.equal(await page.locator('body').getAttribute('data-asked'), null);
 
   await goTo(page, '#/keys/desk');
-  await page.evaluate(() => (location.hash = '#/keys/desk/Trip.md'));
+  await goTo(page, '#/keys/desk/Trip.md');
   await page.getByTestId('title').filter({ hasText: 'Trip to Rome' }).waitFor();
   await page.getByTestId('new-key').click();
   await page.getByTestId('new-key-name').fill('Trip.md');
@@ -81,7 +81,9 @@ test('MV-35 MV-36 MV-37 history, Trash and Changes know that a folder was rename
   await write('junk.md', 'junk', 'junk too');
   await move(1, 'draft/', 'final/');
   await move(1, 'final/a.md', 'final/c.md');
-  const context = String((await stage.member().ask('GET', '/v1/buckets/desk/keys/junk.md')).headers['x-causal-context']);
+  const context = String(
+    (await stage.member().ask('GET', '/v1/buckets/desk/keys/junk.md')).headers['x-causal-context'],
+  );
   await stage.member().ask('DELETE', '/v1/buckets/desk/keys/junk.md', { headers: { 'x-causal-context': context } });
   const opened = await stage.open('#/keys/desk/final%2Fc.md');
   const { page } = opened;
@@ -92,16 +94,15 @@ test('MV-35 MV-36 MV-37 history, Trash and Changes know that a folder was rename
     (await page.getByTestId('history-moved').allInnerTexts()).map((text) => text.trim()),
     ['Renamed from a.md', 'Moved from desk/draft'],
   );
-  await page.screenshot({ path: '/tmp/follow-history.png' });
   await page.keyboard.press('r');
   await soon(async () => assert.deepEqual(await siblingsOf(stage.member(), 'desk', 'final/c.md'), ['first']));
   assert.deepEqual([await keysIn('draft'), await keysIn('final')], [[], ['final/b.md', 'final/c.md']]);
 
-  await goTo(page, '#/TRASH');
+  await goTo(page, '#/trash');
   await page.getByTestId('trash-row').filter({ hasText: 'junk.md' }).waitFor();
   assert.equal(await page.getByTestId('trash-row').count(), 1);
 
-  await goTo(page, '#/ACTIVITY');
+  await goTo(page, '#/activity');
   const lines = page.getByTestId('activity-line');
   await lines.filter({ hasText: 'Ben Ito on Workshop moved 2 records from desk/draft to desk/final' }).waitFor();
   await lines.filter({ hasText: 'Ben Ito on Workshop renamed desk/final/a.md to c.md' }).waitFor();
@@ -118,19 +119,19 @@ test('MV-38 a note that two people renamed apart asks for its title', TIMEOUT, a
   await start(1);
   for (const note of notes) await move(1, `${note}.md`, `${note} B.md`);
   await start(0);
-  const opened = await stage.open('#/ACTIVITY');
+  const opened = await stage.open('#/activity');
   const { page } = opened;
   for (const note of notes) {
-    await goTo(page, '#/ACTIVITY');
-    await page.getByRole('link', { name: `renamed to both desk/${note}` }).waitFor();
-    await page.screenshot({ path: '/tmp/follow-changes.png' });
+    await goTo(page, '#/activity');
     await page.getByRole('link', { name: `renamed to both desk/${note}` }).click();
     const answer = page.getByTestId(note === 'Menu' ? 'keep-title' : 'use-title');
     const title = (await answer.innerText()).replace(/^(Keep|Use) /, '');
     await assertAccessible(page, 'the question about a title');
-    await page.screenshot({ path: '/tmp/follow-title.png' });
     await answer.click();
-    await page.getByTestId('title').filter({ hasText: title.replace('.md', '') }).waitFor();
+    await page
+      .getByTestId('title')
+      .filter({ hasText: title.replace('.md', '') })
+      .waitFor();
     await page.getByTestId('editor-text').getByText(note).waitFor();
     await page.getByTestId('other-title').waitFor({ state: 'detached' });
     await soon(async () => assert.deepEqual(await keysIn(note), [title]));

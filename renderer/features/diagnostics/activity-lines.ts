@@ -129,7 +129,9 @@ function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
   for (const entry of entries) {
     // Auto-merges are interleaved with other events, so group this one with the last auto-merge rather than the last
     // event.
-    const last = isMerged(entry) ? found.findLast(([first]) => isMerged(first)) : (batchOf(entry, found) ?? found.at(-1));
+    const last = isMerged(entry)
+      ? found.findLast(([first]) => isMerged(first))
+      : (batchOf(entry, found) ?? found.at(-1));
     const before = isDeparture(entry) ? last?.[0] : last?.at(-1);
     if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);
     else found.push([entry]);

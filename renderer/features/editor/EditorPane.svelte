@@ -154,7 +154,12 @@
   {#await historyDrawer() then drawer}
     {#if drawer !== null}
       {#key JSON.stringify([bucket, entryKey])}
-        <drawer.default {bucket} {entryKey} onWritten={() => void entry.showRestored()} onClose={() => (showHistory = false)} />
+        <drawer.default
+          {bucket}
+          {entryKey}
+          onWritten={() => void entry.showRestored()}
+          onClose={() => (showHistory = false)}
+        />
       {/key}
     {/if}
   {/await}

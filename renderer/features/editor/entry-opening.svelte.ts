@@ -59,7 +59,8 @@ export class EntryOpening {
         return;
       }
       const hasEdits = found.draft !== null || found.inputs.length > 0;
-      if (move !== null && !hasEdits) return follower.redirect(move);
+      // A new editor opens the new key, and finds that key's own draft.
+      if (move !== null && !hasEdits) return app.router.replace({ screen: 'keys', ...move.to });
       this.error = null;
       this.isConfirming = read.maybeStale === true;
       remote.show(read);

@@ -70,7 +70,6 @@ export default {
     keepMine: 'Meine behalten',
     takeRemote: 'Meine verwerfen, andere anzeigen',
     showRemote: 'Anzeigen',
-    openedMoved: '{ $from } heißt jetzt { $to }.',
     moveArriving: 'Diese Notiz wurde verschoben',
     moveArrivingText: 'Sie heißt jetzt { $title } und öffnet sich, sobald sie auf diesem Gerät angekommen ist.',
     alsoRenamed: 'Diese Notiz wurde auch in { $title } umbenannt.',

@@ -7,13 +7,10 @@
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
-import { visible, visibleKey } from '../../../main/shared/visible.ts';
 import { merged } from '../../client/reading.ts';
 import { newest } from '../../client/sibling.ts';
 import { writerOf, writerText } from '../../client/writer.ts';
-import { notify } from '../../ui/notices.ts';
 import type { EntryContext } from './entry-context.ts';
-import { t } from './messages.ts';
 
 export interface FoundMove {
   readonly to: KeyName;
@@ -70,15 +67,6 @@ export class MoveFollower {
     app.moves.follow(name(), to, by);
     this.#destination = undefined;
     onMoved(to);
-  }
-
-  /** Opens the new key in place of the old one. Its editor starts afresh, with that key's own draft. */
-  redirect({ to }: FoundMove): void {
-    const { app, name } = this.#context;
-    const titleOf = ({ bucket, key }: KeyName): string =>
-      to.bucket === name().bucket ? visible(key) : visibleKey(bucket, key);
-    if (!app.moves.isMoving(name())) notify('info', t('openedMoved', { from: titleOf(name()), to: titleOf(to) }));
-    app.router.replace({ screen: 'keys', ...to });
   }
 
   /** Call when edits were discarded, since they may have kept the editor at the old key. */

@@ -94,7 +94,7 @@ export class KeyHistory {
   readonly canRestore = $derived(
     // A write to a key that its note has left would create a second note.
     this.loaded?.current.movedTo === undefined &&
-    this.chosen !== null &&
+      this.chosen !== null &&
       !this.chosen.deleted &&
       !this.restoring &&
       (this.comparison?.difference.kind !== 'same' ||

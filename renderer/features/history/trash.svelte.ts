@@ -90,7 +90,8 @@ export class Trash {
       });
     } catch (error) {
       const isMoved = error instanceof CallError && error.body?.movedTo !== undefined;
-      const words = hasCode(error, 'NOT_FOUND') && !isMoved ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
+      const words =
+        hasCode(error, 'NOT_FOUND') && !isMoved ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
       this.refusal = { key, words };
     } finally {
       this.busy = null;

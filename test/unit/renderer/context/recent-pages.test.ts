@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
 import { RecentPages, existingPages } from '../../../../renderer/context/recent-pages.ts';
+import { reading, sibling } from '../features/conflicts/support.ts';
 
 function storage(kept = new Map<string, string>()) {
   return {
@@ -61,7 +62,7 @@ test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async ()
   const keys = async ({ prefix = '' }: Params<'keys'>): Promise<KeyPage> =>
     pages[prefix] ?? Promise.reject(new Error('nobody answers'));
   const found = await existingPages(
-    { keys },
+    { keys, get: () => assert.fail('nothing has moved') },
     ['plan', 'gone', 'away', 'silent'].map((key) => ({ bucket: 'notes', key, contentType: 'text/markdown' })),
   );
   assert.deepEqual(
@@ -72,4 +73,16 @@ test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async ()
       ['silent', 'text/markdown'],
     ],
   );
+});
+
+test('MV-32 a recent page follows its note, and is listed once', async () => {
+  const row = { contentType: 'text/plain', siblings: 1, size: 1, writtenBy: 'ada', writtenAt: '' };
+  const to = { bucket: 'notes', key: 'new' };
+  const keys = async ({ prefix: key = '' }: Params<'keys'>): Promise<KeyPage> => ({
+    keys: [{ ...row, key, deleted: true, moved: true }],
+  });
+  const get = async ({ key }: Params<'get'>) =>
+    key === to.key ? reading([sibling('ada:2', 'text')]) : { ...reading([sibling('ada:1', null)]), movedTo: to };
+  const pages = ['old', 'older'].map((key) => ({ bucket: 'notes', key, contentType: '' }));
+  assert.deepEqual(await existingPages({ keys, get }, pages), [{ ...to, contentType: 'text/plain' }]);
 });

@@ -372,7 +372,7 @@ test('NT-11 following a link to a missing note writes nothing', async (context) 
   assert.deepEqual(api.values(), ['a']);
 });
 
-test('WN-233 a remotely renamed note stays open with its edits', async (context) => {
+test('MV-33 a note that an old release renamed stays open with its edits', async (context) => {
   for (const isDeletedFirst of [true, false]) {
     const { entry, api, drafts, router, told, after, tell } = await open(context);
     entry.edit(`${TEXT}four\n`, 'source', true);

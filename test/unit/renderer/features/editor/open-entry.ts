@@ -120,6 +120,8 @@ export async function open(
       history: () => Promise.resolve({ versions: earlier.map((value) => sibling('me:0', value)) }),
     },
     status: { memberId: 'me', team: { teamId: 't' } },
+    members: [],
+    router,
     copiesByDefault: 2,
     presence: { id: WINDOW, openWindowIds: () => Promise.resolve(new Set([WINDOW])) },
     overlays: { takeNewKey: () => begun, isNewKey: () => begun !== null },
