@@ -58,6 +58,7 @@ test('MV-30 MV-32 a sentence typed apart follows a rename, and the old title sta
   });
   await start(0);
   await page.getByTestId('title').filter({ hasText: 'Trip to Rome' }).waitFor();
+  await page.getByText('Anna Berg on Front desk renamed Trip.md').waitFor();
   await page.keyboard.insertText(' up.');
   await soon(async () =>
     assert.deepEqual(await siblingsOf(stage.member(), 'desk', 'Trip to Rome.md'), ['Pack. Lock up.\n']),

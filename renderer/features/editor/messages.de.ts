@@ -70,6 +70,7 @@ export default {
     keepMine: 'Meine behalten',
     takeRemote: 'Meine verwerfen, andere anzeigen',
     showRemote: 'Anzeigen',
+    somebody: 'Jemand',
     moveArriving: 'Diese Notiz wurde verschoben',
     moveArrivingText: 'Sie heißt jetzt { $title } und öffnet sich, sobald sie auf diesem Gerät angekommen ist.',
     alsoRenamed: 'Diese Notiz wurde auch in { $title } umbenannt.',

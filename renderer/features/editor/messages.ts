@@ -67,6 +67,7 @@ export const t = translator('editor', {
   keepMine: 'Keep mine',
   takeRemote: 'Drop mine, show theirs',
   showRemote: 'Show it',
+  somebody: 'Somebody',
   moveArriving: 'This note has moved',
   moveArrivingText: 'It is { $title } now, and opens as soon as it has arrived on this device.',
   alsoRenamed: 'This note was also renamed to { $title }.',

@@ -4,13 +4,13 @@
  * The editor never adopts the context of the old key's deletion, because a save with it would create a second note.
  * Until it has followed, it saves with the context from before the move, and the member carries those saves over.
  */
-import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import type { Api, KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
+import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { merged } from '../../client/reading.ts';
-import { newest } from '../../client/sibling.ts';
 import { writerOf, writerText } from '../../client/writer.ts';
 import type { EntryContext } from './entry-context.ts';
+import { t } from './messages.ts';
 
 export interface FoundMove {
   readonly to: KeyName;
@@ -42,8 +42,7 @@ export class MoveFollower {
   /** Returns `null` unless the note of `read` has moved. */
   async find({ movedTo: to, siblings }: ReadResult): Promise<FoundMove | null> {
     this.#destination = to;
-    const departure = newest(siblings.filter(({ origin, deleted }) => deleted && origin === 'moved'));
-    if (to === undefined || departure === null) return null;
+    if (to === undefined) return null;
     const { client } = this.#context.app;
     const hasLateEdit = siblings.some(({ deleted }) => !deleted);
     const read = hasLateEdit
@@ -53,7 +52,9 @@ export class MoveFollower {
           .catch(() => null);
     // The new key may still hold the deletion of an earlier move.
     const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;
-    return { to, by: writerText(writerOf(departure)), read: hasArrived ? read : null };
+    if (!hasArrived) return { to, by: '', read: null };
+    const arrival = await arrivalIn(client, to, read);
+    return { to, by: arrival === undefined ? t('somebody') : writerText(writerOf(arrival)), read };
   }
 
   /** Switches to the new key. Edits that cannot be merged there keep the editor at the old key until they are saved. */
@@ -79,4 +80,10 @@ export class MoveFollower {
     const { text, saving } = this.#context;
     return text.current === null && text.savedText === '' && (text.dirty || saving.mustExist);
   }
+}
+
+/** The copy that the mover wrote. The deletion does not name the mover: carrying a late edit writes it again. */
+async function arrivalIn(client: Pick<Api, 'history'>, to: KeyName, read: ReadResult): Promise<Sibling | undefined> {
+  const isArrival = ({ origin, deleted }: Sibling): boolean => origin === 'moved' && !deleted;
+  return read.siblings.find(isArrival) ?? (await readHistory(client, to).catch(() => null))?.versions.find(isArrival);
 }

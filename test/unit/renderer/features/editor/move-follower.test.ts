@@ -5,7 +5,7 @@ import { sibling } from '../conflicts/support.ts';
 import { LEFT_DRAFT, NAME, open, settle, TEXT } from './open-entry.ts';
 
 const TO = { bucket: NAME.bucket, key: 'new' };
-const DEPARTURE = sibling('bo:7', null, { origin: 'moved' });
+const DEPARTURE = sibling('cy:7', null, { origin: 'moved' });
 
 /** Opens the note. `move` then moves it as a teammate would, and leaves `text` at the new key. */
 async function setUp(context: TestContext) {
@@ -18,7 +18,7 @@ async function setUp(context: TestContext) {
       return read.siblings.includes(DEPARTURE) ? { ...read, movedTo: TO } : read;
     },
   });
-  const arrive = (text: string): void => void api.others.set(TO.key, [sibling('bo:8', text)]);
+  const arrive = (text: string): void => void api.others.set(TO.key, [sibling('bo:8', text, { origin: 'moved' })]);
   const move = (text: string | null): Promise<void> => {
     if (text !== null) arrive(text);
     api.read = { ...api.read, context: 'moved', siblings: [DEPARTURE] };
