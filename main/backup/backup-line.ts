@@ -21,7 +21,7 @@ import { checkParams, SETTINGS } from '../formats/schemas.ts';
 import type { FileLine } from '../formats/json-lines.ts';
 import { parseLine } from '../formats/json-lines.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
-import { decodeValue, encodeValue, toContentType } from '../formats/values.ts';
+import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../formats/values.ts';
 
 export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import-bucket' }> | RecordLine;
 
@@ -142,6 +142,6 @@ function fromJson({
   stamp,
 }: v.InferOutput<typeof sibling>): BackupSibling {
   const known = { dot, writtenBy, writtenAt, writeId, seen, ...(stamp !== undefined && { stamp }) };
-  if (value === null) return { ...known, value: undefined, contentType: '' };
+  if (value === null) return { ...known, value: undefined, contentType: contentType === MOVED_TYPE ? contentType : '' };
   return { ...known, value: decodeValue(value, encoding), contentType: toContentType(contentType) };
 }

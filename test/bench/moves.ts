@@ -18,7 +18,7 @@ const members = await startTeam(dir, 3, 'Bench');
 try {
   const here = members[0] ?? assert.fail();
   const pids = (): number[] => members.map(({ child }) => child.pid ?? 0);
-  const cpuSeconds = (): number => pids().reduce((sum, pid) => sum + cpuMicros(pid), 0) / 1e6;
+  const cpuSeconds = (): number => cpuMicros(pids()) / 1e6;
   await here.ask('PUT', '/v1/buckets/notes', { body: JSON.stringify({ n: 'all', w: 2, merging: 'auto' }) });
   const texts = new Map<string, string>();
   for (let at = 0; at < NOTES; at += 1) {
