@@ -183,6 +183,25 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
+  test('TS-151 closing the window asks the page to save, and waits for its typing', async () => {
+    const desktop = await launch('no-tray');
+    const { app, page } = desktop;
+    await untilState(page, { tray: false });
+    await page.evaluate(() =>
+      window.addEventListener('message', ({ data }: MessageEvent<{ readonly detail?: unknown }>) => {
+        if (data.detail === 'save-typing') document.title = 'saving';
+      }),
+    );
+    await ask(page, { type: 'typing', isUnsaved: true });
+    await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+    await untilIn(app, ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'),
+    );
+    assert.equal(await page.title(), 'saving');
+    await ask(page, { type: 'typing', isUnsaved: false });
+    await desktop.ended();
+  });
+
   test('DM-24 reopening the app while it quits cancels the quit', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;

@@ -139,6 +139,10 @@ test('NT-62 typing stays in its cell while a teammate changes rows and columns',
   await cellOf(page, 2, 0).filter({ hasText: 'Oil' }).waitFor();
   await page.keyboard.type('er');
   await saved(page, 'stock.md', noteWith(...wide, '| Cable |  | red, two metres longer |', '| Oil |  |  |'));
+  await write('stock.md', noteWith(...wide, '| Oil |  |  |'));
+  await cellOf(page, 1, 0).filter({ hasText: 'Oil' }).waitFor();
+  await page.keyboard.type('can');
+  await saved(page, 'stock.md', noteWith(...wide, '| Oil |  | can |'));
   await write('stock.md', 'First line\n');
   await page.locator('.note-frame').waitFor({ state: 'detached' });
   await page.keyboard.type('n');

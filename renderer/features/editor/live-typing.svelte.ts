@@ -5,7 +5,7 @@
  * other people's edits still arrive with their saves.
  */
 import { untrack } from 'svelte';
-import type { ReadResult, Sibling, TypedSplice, TypingWindow } from '../../../main/contract/index.ts';
+import type { ReadResult, Sibling, TypingWindow } from '../../../main/contract/index.ts';
 import { fingerprint } from '../../client/fingerprint.ts';
 import { joinSaves, type JoinedSaves } from '../text/crossed-saves.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../text/form-marks.ts';

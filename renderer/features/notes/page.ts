@@ -39,7 +39,7 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
     tables({ link, picture }),
     pageKeys,
     EditorView.perLineTextDirection.of(true),
-    Prec.high(keymap.of([{ key: 'Alt-Enter', run: openLink(onFollow), scope: `editor ${CELL_SCOPE}` }])),
+    Prec.high(keymap.of([{ key: 'Alt-Enter', run: openLink(onFollow), scope: ['editor', CELL_SCOPE].join(' ') }])),
     pageTheme,
     marks(picture),
     attaching(attach),

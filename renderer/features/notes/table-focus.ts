@@ -21,7 +21,7 @@ function selectedTable(view: EditorView): TableDom | undefined {
 /** Whether a cell, a button or a temporary line of a table has the focus. */
 export function isTableFocused({ contentDOM }: EditorView): boolean {
   const { activeElement } = document;
-  return contentDOM.contains(activeElement) && activeElement?.closest('.note-frame') != null;
+  return contentDOM.contains(activeElement) && activeElement?.matches('.note-frame *') === true;
 }
 
 /** Focuses the cell that contains the selection, or else the text. */
