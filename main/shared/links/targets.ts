@@ -1,6 +1,5 @@
 /**
- * Resolves and formats link targets. `[[name]]` is a key in the same bucket, and `[[/bucket/name]]` a key in any
- * bucket. An address is a path relative to the note's folder.
+ * Classifies and formats link targets. `resolve.ts` finds the key that a target names.
  *
  * Notes are untrusted: a link can only lead to a key, a web page or a mail address.
  */
@@ -8,53 +7,21 @@ import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 
 export type { WrittenTarget };
 
-export type Destination =
-  | { readonly to: 'web'; readonly url: string }
-  /** Candidates: the first that exists is the destination. If none exists, the first can be created. */
-  | { readonly to: 'note'; readonly names: readonly [KeyName, ...KeyName[]] };
-
 const WEB = new Set(['http:', 'https:', 'mailto:']);
 const URL_CHARS_MAX = 4_096;
-
-/** Returns `null` if the target is invalid or not allowed. */
-export function destinationOf({ kind, target }: WrittenTarget, note: KeyName): Destination | null {
-  if (kind === 'name') return toNote(target.trim(), note.bucket);
-  if (/^www\./i.test(target)) return webOf(`https://${target}`);
-  if (/^[\w.+-]+@[\w-]+(\.[\w-]+)+$/.test(target)) return webOf(`mailto:${target}`);
-  if (/^(?:[a-z][a-z0-9+.-]*:|\/\/|#)/i.test(target)) return webOf(target);
-  const path = decoded(target);
-  return toNote(path.startsWith('/') ? path : joined(note.key, path), note.bucket);
-}
+const MAIL = /^[\w.+-]+@[\w-]+(?:\.[\w-]+)+$/;
 
 /** Whether the target is a URL or a mail address, and so cannot lead to a key. */
 export function isExternal({ kind, target }: WrittenTarget): boolean {
-  return kind === 'address' && /^(?:www\.|[a-z][a-z0-9+.-]*:|\/\/|[\w.+-]+@[\w-]+(?:\.[\w-]+)+$)/i.test(target);
+  return kind === 'address' && (/^(?:www\.|[a-z][a-z0-9+.-]*:|\/\/)/i.test(target) || MAIL.test(target));
 }
 
 /** Returns `undefined` unless the target is a valid web or mail address. */
-export function webUrlOf(link: WrittenTarget): string | undefined {
-  const destination = destinationOf(link, { bucket: '', key: '' });
-  return destination?.to === 'web' ? destination.url : undefined;
-}
-
-function webOf(text: string): Destination | null {
-  if (text.length > URL_CHARS_MAX || !URL.canParse(text)) return null;
+export function webUrlOf({ kind, target }: WrittenTarget): string | undefined {
+  const text = /^www\./i.test(target) ? `https://${target}` : MAIL.test(target) ? `mailto:${target}` : target;
+  if (kind === 'name' || text.length > URL_CHARS_MAX || !URL.canParse(text)) return undefined;
   const url = new URL(text);
-  return WEB.has(url.protocol) ? { to: 'web', url: url.href } : null;
-}
-
-function toNote(path: string, bucket: string): Destination | null {
-  const [, other, rest] = /^\/([^/]+)\/(.+)$/s.exec(path) ?? [];
-  const [home, key] = other === undefined || rest === undefined ? [bucket, path] : [other, rest];
-  if (key === '') return null;
-  const hash = key.lastIndexOf('#');
-  // `#` can be part of a key or start a fragment, so try both.
-  const keys = [key, ...(hash > 0 ? [key.slice(0, hash)] : [])];
-  const names = keys
-    .flatMap((one) => [one, ...(/\.\w{1,8}$/.test(one) ? [] : [`${one}.md`])])
-    .map((one) => ({ bucket: home, key: one }));
-  const [first, ...others] = names;
-  return first === undefined ? null : { to: 'note', names: [first, ...others] };
+  return WEB.has(url.protocol) ? url.href : undefined;
 }
 
 /** Resolves a path relative to the folder of `key`. */
@@ -85,7 +52,7 @@ export function linkTo(name: KeyName, note: KeyName, words = ''): string {
 }
 
 /** The target for a `[[link]]`: the key without `.md`, prefixed with its bucket if that differs from the note's. */
-export function targetTo({ bucket, key }: KeyName, note: Pick<KeyName, 'bucket'>): string {
+function targetTo({ bucket, key }: KeyName, note: Pick<KeyName, 'bucket'>): string {
   const name = key.replace(/(?<=[^/])\.md$/i, '');
   return bucket === note.bucket && !name.startsWith('/') ? name : `/${bucket}/${name}`;
 }

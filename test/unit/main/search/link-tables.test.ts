@@ -38,6 +38,8 @@ test('SE-10 links, aliases and tags follow changes and deletions, and survive a 
   index.add([documentOf('a/Tools.md', 'No alias.')]);
   assert.deepEqual(state().backlinks, ['two']);
   index.add([documentOf('two', null), documentOf('one', 'Nothing.')]);
+  // SQLite reuses the id of the newest row.
+  for (const text of ['#elm', 'Nothing.']) index.add([documentOf('last', text)]);
   assert.deepEqual(state(), { backlinks: [], tags: [] });
   const link = { kind: 'name', target: 'Two' } as const;
   assert.deepEqual(index.resolve(nameOf('one'), [link], []), [null]);
