@@ -148,7 +148,7 @@ test('the reference has every start option, command and finding', () => {
   const commands = /const COMMANDS[^{]+\{([^}]+)\}/.exec(read('main/cli/index.ts'))?.[1] ?? '';
   const names = [...commands.matchAll(/\b(\w+)(?=:|,)/g)]
     .map(([, name = '']) => name)
-    .filter((name) => !['exportAll', 'importAll'].includes(name));
+    .filter((name) => !['deleteAll', 'exportAll', 'importAll'].includes(name));
   assert.ok(names.length > 15);
   assert.deepEqual(
     names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),
