@@ -81,7 +81,9 @@ function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling 
     (sibling) => isLive(sibling) && sibling.dot !== edit.dot && home.lineage.hasArrival(sibling.past, home.arrival),
   );
   const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move, base)));
-  return withBase.length > 0 ? withBase : all;
+  if (withBase.length > 0) return withBase;
+  // Siblings that moved together may be different notes.
+  return all.length > 1 && !home.isDirect ? [] : all;
 }
 
 function mergedOf(

@@ -24,11 +24,12 @@ export interface Followed {
 const ROUNDS_MAX = 6;
 
 /** Whether a move may have caused the key's conflict. This needs no reads. */
-export function needsFollowing({ siblings }: ReadOutcome): boolean {
+export function needsFollowing(read: ReadOutcome): boolean {
+  const { siblings } = read;
   if (siblings.length < 2 || !siblings.some(isLive)) return false;
   const moves = ({ past }: ReadSibling): string =>
     idsOf([...arrivalsIn(past).map(({ id }) => id), ...departuresIn(past)]);
-  return siblings.some(isDeparture) || new Set(siblings.map(moves)).size > 1;
+  return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
 }
 
 export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
@@ -58,7 +59,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (results.has('written')) return 'changed';
   const gone = siblings.filter((sibling) => isDeparture(sibling) || late.has(sibling));
   const staying = siblings.filter((sibling) => !gone.includes(sibling));
-  if (gone.length === 0) return isOneNote(lineage, staying) ? 'one-note' : 'several-notes';
+  if (gone.length === 0) return isOneNote(lineage, read) ? 'one-note' : 'several-notes';
   // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
   const keeper = staying.find(isLive) ?? staying[0];
   const replaced = keeper === undefined ? gone : [keeper, ...gone];
@@ -70,11 +71,18 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   return 'changed';
 }
 
-function isOneNote(lineage: Lineage, siblings: readonly ReadSibling[]): boolean {
+/** The base counts too: the latest common ancestor may be a note that had this key before. */
+function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
+  const { siblings } = read;
   const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));
   const [first, ...others] = siblings;
   if (first === undefined || new Set(notes).size > 1) return false;
-  return others.every(({ past }) => lineage.isSameNote(first.past, past));
+  const isSame = (version: ReadSibling): boolean => lineage.isSameNote(covering([version]), covering([first]));
+  return [...others, ...basesOf(read)].every(isSame);
+}
+
+function basesOf({ base, rounds = [] }: ReadOutcome): readonly ReadSibling[] {
+  return [...(base === undefined ? [] : [base]), ...rounds.map((round) => round.base)];
 }
 
 function idsOf(ids: readonly string[]): string {

@@ -67,13 +67,17 @@ export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): 
   return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
 }
 
-/** Late edits of a note that left this key earlier must follow that note, not this move. */
+/**
+ * Late edits of a note that left this key earlier must follow that note, not this move. The result has a base only if
+ * its siblings are one note.
+ */
 async function readSource(ports: MovePorts, from: KeyName): Promise<ReadOutcome> {
   const read = await ports.keys.read(from);
-  if (!isFollowedIn(ports, from.bucket) || !needsFollowing(read)) return read;
+  if (!needsFollowing(read)) return read;
+  if (!isFollowedIn(ports, from.bucket)) return { ...read, base: undefined };
   const followed = await followMoves(ports, from, read);
   if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
-  return followed.read;
+  return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
 }
 
 /** The move that has reached the new key but has not left the old one. */

@@ -7,7 +7,7 @@ import { textOf, type Defect } from './team.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
 /** Each of these seeds once found a bug. */
-const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772];
+const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772, 939, 1_177];
 
 test(`MV-20 seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
