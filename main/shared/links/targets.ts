@@ -52,7 +52,7 @@ export function linkTo(name: KeyName, note: KeyName, words = ''): string {
 }
 
 /** The target for a `[[link]]`: the key without `.md`, prefixed with its bucket if that differs from the note's. */
-function targetTo({ bucket, key }: KeyName, note: Pick<KeyName, 'bucket'>): string {
+export function targetTo({ bucket, key }: KeyName, note: Pick<KeyName, 'bucket'>): string {
   const name = key.replace(/(?<=[^/])\.md$/i, '');
   return bucket === note.bucket && !name.startsWith('/') ? name : `/${bucket}/${name}`;
 }
