@@ -51,17 +51,29 @@ export class KeyText {
   /** The type of a new key, guessed from its name. */
   readonly #defaultType: string;
 
-  /** The version shown. Among siblings, the newest by its writer's clock. */
-  readonly current = $derived(newest((this.read?.siblings ?? []).filter((sibling) => !sibling.deleted)));
-  readonly inConflict = $derived((this.read?.siblings.length ?? 0) > 1);
-  /** A PDF counts as binary even if its bytes are valid UTF-8. */
-  readonly binary = $derived(
-    this.current !== null && (asText(this.current).encoding === 'base64' || isPdf(this.current)),
-  );
-  readonly isEditable = $derived(this.read !== null && !this.inConflict && !this.binary);
-
   constructor(key: string) {
     this.#defaultType = guessContentType(key);
+  }
+
+  // These are getters because a closed key keeps saving, and a `$derived` stops updating when its component is destroyed.
+
+  /** The version shown. Among siblings, the newest by its writer's clock. */
+  get current(): Sibling | null {
+    return newest((this.read?.siblings ?? []).filter((sibling) => !sibling.deleted));
+  }
+
+  get inConflict(): boolean {
+    return (this.read?.siblings.length ?? 0) > 1;
+  }
+
+  /** A PDF counts as binary even if its bytes are valid UTF-8. */
+  get binary(): boolean {
+    const { current } = this;
+    return current !== null && (asText(current).encoding === 'base64' || isPdf(current));
+  }
+
+  get isEditable(): boolean {
+    return this.read !== null && !this.inConflict && !this.binary;
   }
 
   get text(): string {
