@@ -122,9 +122,19 @@ export class Moves {
     return this.#attempt(items, async () => {
       // A text that cannot be saved stays a draft.
       await this.#unsavedIn(items);
-      return this.#app.client.startDeletion({
-        items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
-      });
+      try {
+        return await this.#app.client.startDeletion({
+          items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
+        });
+      } catch (error) {
+        const [first] = items;
+        if (first?.key !== '' || !this.#isEmptyFolder(first.bucket, error)) throw error;
+        await this.#afterDeletion(first.bucket);
+        this.#announce('success', t('deletedOne', { title: visible(first.bucket) }), () => {
+          this.#afterUndeletion(first.bucket).catch((why: unknown) => this.#announce('error', undoError(why)));
+        });
+        return null;
+      }
     });
   }
 
@@ -169,13 +179,13 @@ export class Moves {
 
   /** Returns `null` for an explicitly created folder that is empty, which needs no job. */
   async #renameBucket(item: MoveItem): Promise<Job | null> {
-    const { client, createdFolders } = this.#app;
+    const { client } = this.#app;
     const [from, to] = [item.from.bucket, item.to.bucket];
     if ((await client.keys({ bucket: to, limit: 1 })).keys.length > 0) throw new Error(t('folderExists'));
     try {
       return await client.startMove({ items: [item] });
     } catch (error) {
-      if (!hasCode(error, 'NOT_FOUND') || !createdFolders.all.includes(from)) throw error;
+      if (!this.#isEmptyFolder(from, error)) throw error;
     }
     const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await client.getBucket({
       bucket: from,
@@ -186,6 +196,11 @@ export class Moves {
       this.#afterRename(to, from).catch((error: unknown) => this.#announce('error', undoError(error)));
     });
     return null;
+  }
+
+  /** Whether the member refused a job because an explicitly created folder has no keys. */
+  #isEmptyFolder(bucket: string, refusal: unknown): boolean {
+    return hasCode(refusal, 'NOT_FOUND') && this.#app.createdFolders.all.includes(bucket);
   }
 
   /** Runs a job for the open dialog, if any. The dialog closes early for a job of several keys, so the user can go on. */
@@ -255,21 +270,26 @@ export class Moves {
 
   /** Updates the explicitly created folders and the route after a job on a whole bucket. */
   async #afterBuckets(job: Job): Promise<void> {
-    const { createdFolders } = this.#app;
     if (job.kind === 'move') {
       for (const { from, to } of job.items) if (from.key === '') await this.#afterRename(from.bucket, to.bucket);
       return;
     }
-    for (const { bucket } of job.items.filter(({ key }) => key === '')) {
-      if (job.kind === 'deletion') {
-        if (createdFolders.all.includes(bucket)) {
-          await createdFolders.forget(bucket);
-          this.#deletedFolders.add(bucket);
-        }
-        await this.#app.refreshBuckets();
-        this.#leave(bucket);
-      } else if (this.#deletedFolders.delete(bucket)) await createdFolders.create(bucket);
+    for (const { bucket } of job.items.filter(({ key }) => key === ''))
+      await (job.kind === 'deletion' ? this.#afterDeletion(bucket) : this.#afterUndeletion(bucket));
+  }
+
+  async #afterDeletion(bucket: string): Promise<void> {
+    const { createdFolders } = this.#app;
+    if (createdFolders.all.includes(bucket)) {
+      await createdFolders.forget(bucket);
+      this.#deletedFolders.add(bucket);
     }
+    await this.#app.refreshBuckets();
+    this.#leave(bucket);
+  }
+
+  async #afterUndeletion(bucket: string): Promise<void> {
+    if (this.#deletedFolders.delete(bucket)) await this.#app.createdFolders.create(bucket);
   }
 
   async #afterRename(from: string, to: string): Promise<void> {

@@ -161,6 +161,12 @@ test('WN-163 WN-246 an empty folder is renamed, filled and deleted, each with an
   await folder('Drafts').waitFor({ state: 'detached' });
   await undo('Drafts is now Ideas');
   await folder('Ideas').waitFor({ state: 'detached' });
+  await runCommand(page, 'Delete this folder');
+  await page.getByTestId('confirm-delete').click();
+  await folder('Drafts').waitFor({ state: 'detached' });
+  await undo('Deleted Drafts');
+  await folder('Drafts').click();
+  await page.getByText('Deleted Drafts').waitFor({ state: 'detached' });
   await write('Drafts', ['a', 'b']);
   await runCommand(page, 'Delete this folder');
   await page.getByTestId('confirm-delete').click();

@@ -43,7 +43,7 @@
   open
   title={items.length === 1
     ? t('deleteFolderTitle', { folder: names })
-    : t('deleteItemsTitle', { count: items.length })}
+    : t('deleteItemsTitle')}
   testid="delete-dialog"
   onClose={() => moves.cancel()}
 >

@@ -84,7 +84,7 @@
             data-testid="sort-{order}"
             onSelect={() => onSort(order)}
           >
-            <Check size={16} aria-hidden="true" opacity={Number(order === browser.order)} />{t('sortBy', { order })}
+            <span class="tick">{#if order === browser.order}<Check size={16} aria-hidden="true" />{/if}</span>{t('sortBy', { order })}
           </DropdownMenu.RadioItem>
         {/each}
       </DropdownMenu.RadioGroup>
@@ -132,6 +132,10 @@
     font-size: var(--size-l);
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .tick {
+    display: grid;
+    width: 16px;
   }
   .folder {
     color: var(--text-muted);

@@ -74,7 +74,7 @@ export default {
      *[other] { $count } Elemente
     }`,
     duplicated: `{ $count ->
-      [one] Die Kopie heißt { $title }.
+      [one] Die Kopie heißt „{ $title }“.
      *[other] { $count } Kopien wurden angelegt.
     }`,
     notDuplicated: '{ $title } konnte nicht dupliziert werden. { $reason }',
@@ -146,7 +146,7 @@ export default {
       'Der Eintrag kommt auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen darin schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
     deleteManyText:
       'Die Einträge kommen auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen in einen davon schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
-    deleteItemsTitle: '{ $count } Elemente löschen?',
+    deleteItemsTitle: 'Auswahl löschen?',
     counting: 'Wird gezählt…',
     deleteCount: `{ $count ->
       [one] 1 Element kommt auf allen Geräten des Teams in den Papierkorb.

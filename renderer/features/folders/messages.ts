@@ -70,7 +70,7 @@ export const t = translator('folders', {
    *[other] { $count } items
   }`,
   duplicated: `{ $count ->
-    [one] The copy is { $title }.
+    [one] The copy is called “{ $title }”.
    *[other] { $count } copies are made.
   }`,
   notDuplicated: '{ $title } could not be duplicated. { $reason }',
@@ -142,7 +142,7 @@ export const t = translator('folders', {
     'It goes to the trash, on every device of the team. What somebody writes in it meanwhile is not lost: you are asked which of the two counts.',
   deleteManyText:
     'They go to the trash, on every device of the team. What somebody writes in one of them meanwhile is not lost: you are asked which of the two counts.',
-  deleteItemsTitle: 'Delete { $count } items?',
+  deleteItemsTitle: 'Delete what is chosen?',
   counting: 'Counting…',
   deleteCount: `{ $count ->
     [one] 1 item goes to the trash, on every device of the team.
