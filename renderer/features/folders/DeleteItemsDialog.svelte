@@ -41,9 +41,7 @@
 
 <Dialog
   open
-  title={items.length === 1
-    ? t('deleteFolderTitle', { folder: names })
-    : t('deleteItemsTitle')}
+  title={items.length === 1 ? t('deleteFolderTitle', { folder: names }) : t('deleteItemsTitle')}
   testid="delete-dialog"
   onClose={() => moves.cancel()}
 >

@@ -84,7 +84,9 @@
             data-testid="sort-{order}"
             onSelect={() => onSort(order)}
           >
-            <span class="tick">{#if order === browser.order}<Check size={16} aria-hidden="true" />{/if}</span>{t('sortBy', { order })}
+            <span class="tick">
+              {#if order === browser.order}<Check size={16} aria-hidden="true" />{/if}
+            </span>{t('sortBy', { order })}
           </DropdownMenu.RadioItem>
         {/each}
       </DropdownMenu.RadioGroup>
