@@ -25,6 +25,7 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
   'getBucket ledger': { merging: 'people' },
   'get merges': apart('{"room":2,"lamp":1}', '{"room":1,"lamp":2}'),
   'get question': apart('{"room":2,"lamp":1}', '{"room":3,"lamp":1}'),
+  'get moved': { siblings: [base, { ...base, value: null, deleted: true }], movedTo: { bucket: 'stock', key: 'new' } },
   'get merged': { siblings: [base] },
 };
 
@@ -48,13 +49,13 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   return watch;
 }
 
-test('DM-3 conflicts that auto-merge will resolve are not reported', async (context) => {
+test('DM-3 MV-34 conflicts that auto-merge will resolve are not reported', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   let nowMs = 0;
   context.mock.method(performance, 'now', () => nowMs);
   const told = new Promise((resolve) => {
     const watch = watching(resolve);
-    for (const key of ['merges', 'question', 'merged'])
+    for (const key of ['merges', 'question', 'merged', 'moved'])
       watch.onEvent({ type: 'conflict', bucket: 'stock', key, context: '' });
     watch.onEvent({ type: 'conflict', bucket: 'ledger', key: 'merges', context: '' });
     watch.onEvent({ type: 'conflict', bucket: 'stock', key: 'unread', context: '' });
