@@ -6,8 +6,7 @@
   import Screen from './Screen.svelte';
   import Shell from './Shell.svelte';
   import Starting from './Starting.svelte';
-  import FirstSyncView from '../features/team/FirstSyncView.svelte';
-  import JoinLinkDialog from '../features/team/JoinLinkDialog.svelte';
+  import Later from '../ui/Lazy.svelte';
   import WelcomeView from '../features/team/WelcomeView.svelte';
   import Banners from './Banners.svelte';
   import type { Features } from './features.ts';
@@ -27,6 +26,9 @@
   });
   $effect(() => app.desktop.setLanguage(language.choice));
   $effect(() => app.desktop.setGoMenu(goMenuEntries()));
+  /** These are needed only when joining a team, so they load lazily. */
+  const firstSync = () => import('../features/team/FirstSyncView.svelte');
+  const joinLink = () => import('../features/team/JoinLinkDialog.svelte');
   const title = $derived(
     app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );
@@ -45,11 +47,16 @@
 {:else if app.status.team === null}
   <WelcomeView {banners} />
 {:else if features.firstSync.isShown}
-  <FirstSyncView {banners} />
+  <Later load={firstSync}>
+    {#snippet children(FirstSyncView)}<FirstSyncView {banners} />{/snippet}
+  </Later>
 {:else}
   <Shell><Screen /></Shell>
 {/if}
 {#if app.status !== null && !app.isPhone && app.router.invite !== null}
-  {#key app.router.invite}<JoinLinkDialog invite={app.router.invite} />{/key}
+  {@const invite = app.router.invite}
+  <Later load={joinLink}>
+    {#snippet children(JoinLinkDialog)}{#key invite}<JoinLinkDialog {invite} />{/key}{/snippet}
+  </Later>
 {/if}
 <Toasts />
