@@ -305,6 +305,7 @@ export class App {
       case 'copies':
         this.#scheduleStatusRefresh();
         return;
+      case 'job':
       case 'door':
       case 'activity':
       case 'phones':

@@ -65,17 +65,22 @@
     if (choose(event) || (isForScreen(app, event) && act(event))) event.preventDefault();
   }
 
+  /** Whether the focus is in the list but not in one of its fields, or the list is alone on the screen. */
+  function isInList(target: Element): boolean {
+    if (target === document.body) return openKey === undefined;
+    return section?.contains(target) === true && !target.matches('input, select');
+  }
+
   /** Handles the keys that choose several entries. Returns true if the key was handled. */
   function choose(event: KeyboardEvent): boolean {
-    const target = event.target instanceof Element ? event.target : null;
-    const isInList = section?.contains(target) === true || (target === document.body && openKey === undefined);
-    if (!isInList || event.defaultPrevented || event.altKey || app.layers.wasCovered(event)) return false;
-    if (target?.matches('input, select') === true) return false;
+    const { target } = event;
+    if (!(target instanceof Element) || !isInList(target)) return false;
+    if (event.defaultPrevented || event.altKey || app.layers.wasCovered(event)) return false;
     const hasModifier = event.ctrlKey || event.metaKey;
     const by = STEPS[event.key];
     if (hasModifier && event.key.toLowerCase() === 'a') void selection.chooseAll();
     else if (event.shiftKey && by !== undefined) selection.extendTo(browser.selectedIndex + by);
-    else if (event.key === ' ' && target?.closest('button, a') === null) selection.toggle(browser.selectedIndex);
+    else if (event.key === ' ' && target.closest('button, a') === null) selection.toggle(browser.selectedIndex);
     else if (event.key === 'Escape' && selection.isActive) selection.clear();
     else return false;
     return true;
