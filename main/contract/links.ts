@@ -35,15 +35,14 @@ export interface ResolvedLink extends KeyName {
   readonly fragment: string;
 }
 
-export interface KeyLinks {
+/** Backlinks may be missing unless the index is complete and covers the whole bucket. */
+export interface KeyLinks extends Indexed {
   /** In the order of the text, each once. Web and mail addresses are left out. */
   readonly links: readonly { readonly target: string; readonly embed: boolean; readonly to: KeyName | null }[];
   /** The other notes and records that link to the key. */
   readonly backlinks: readonly KeyName[];
   /** Without `#`. */
   readonly tags: readonly string[];
-  /** False while the index is catching up, so backlinks may be missing. */
-  readonly complete: boolean;
 }
 
 export interface Indexed {

@@ -9,8 +9,8 @@ import { OfflineDevices } from '../engine/away.ts';
 import type { KeyName, RestoredKey } from '../contract/index.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { movePortsOf } from '../moves/reads.ts';
-import { trailOf } from '../moves/trail.ts';
-import { isDeparture } from '../moves/writes.ts';
+import { trailOf, type Trail } from '../moves/trail.ts';
+import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
 
 export type KeyRestored =
   | { readonly is: 'unchanged' }
@@ -49,7 +49,9 @@ export class KeyRestorer {
     this.away.note(now);
     // A restore keeps titles. The note is restored at its new key.
     if (now.siblings.length > 0 && now.siblings.every(isDeparture)) return { is: 'unchanged' };
-    const then = this.#stateAt(at, now.siblings, history, this.#engine.bucketSettings(name.bucket));
+    const settings = this.#engine.bucketSettings(name.bucket);
+    if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
+    const then = this.#stateAt(at, now.siblings, history, settings);
     if (then === 'unknown') {
       const isConflict = now.siblings.length > 1;
       if (!isConflict) this.away.note({ away: history.silent });
@@ -89,12 +91,16 @@ export class KeyRestorer {
   }
 
   /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
-  #stateAt(at: number, siblings: readonly Version[], history: HistoryOutcome, settings: BucketSettings): Then {
-    const { versions } = history;
+  #stateAt(at: number, siblings: readonly Version[], history: Trail, settings: BucketSettings): Then {
+    const versions = history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
     const [now, ...others] = siblings;
     if (others.length > 0) return 'unknown';
     if (now !== undefined && now.writtenAt <= at) return now;
     const then = versions.find(({ writtenAt }) => writtenAt <= at);
+    // Two notes would need this key: the one that had it then, and the one that has moved here since.
+    const wasElsewhere = then === undefined || then.at !== undefined;
+    if (wasElsewhere && history.versions.some((one) => one.isOtherNote === true && one.writtenAt <= at))
+      return 'unknown';
     // The history is thinned, so other versions or a deletion may have existed between two retained versions.
     if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';
     const first = versions.at(-1) ?? now;
@@ -119,7 +125,7 @@ export class KeyRestorer {
     return (hasAnswers && versions.length < historyVersions) || unbroken === versions.length;
   }
 
-  #read(name: KeyName): Promise<readonly [HistoryOutcome, ReadOutcome]> {
+  #read(name: KeyName): Promise<readonly [Trail, ReadOutcome]> {
     const trail = async () => trailOf(movePortsOf(this.#engine), name, await this.#reach.history(name));
     return Promise.all([trail(), this.#reach.read(name)]);
   }
@@ -131,6 +137,23 @@ export class KeyRestorer {
   ): Promise<string> {
     return this.#reach.write({ ...name, context, value, contentType });
   }
+}
+
+/**
+ * Whether every write since `at` only rewrote links. Reverting those writes would break the links, since a restore
+ * keeps the new titles. The newest versions are all retained, so none is missing among them.
+ */
+function isOnlyRelinkedSince(
+  at: number,
+  newestFirst: readonly Version[],
+  { historyVersions }: BucketSettings,
+): boolean {
+  const count = newestFirst.findIndex(({ writtenAt }) => writtenAt <= at);
+  const since = newestFirst.slice(0, count);
+  const isRelinked = ({ writeId }: Version): boolean => writeId.startsWith(RELINKED);
+  const isMechanical = (version: Version): boolean =>
+    isLive(version) && (isRelinked(version) || version.origin === 'moved');
+  return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
 }
 
 function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'contentType'> | 'absent'): boolean {

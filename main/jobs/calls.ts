@@ -1,5 +1,6 @@
 /** Calls that move, duplicate and delete keys and folders. */
 import * as v from 'valibot';
+import { isInternalBucket } from '../../p2p/index.ts';
 import { ApiError, DISK_REFUSES_WRITES } from '../contract/api-error.ts';
 import type { Job, KeyName } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
@@ -19,7 +20,13 @@ const ITEMS_MAX = 100_000;
 const COPIES_MAX = 1_000;
 const EMPTY_KEY = 'a key is empty only with "folder"';
 
-const place = v.strictObject({ bucket, key: prefix });
+const place = v.strictObject({
+  bucket: v.pipe(
+    bucket,
+    v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+  ),
+  key: prefix,
+});
 const moveItem = v.pipe(
   v.strictObject({ from: place, to: place, folder: flag }),
   v.check(({ from, to, folder }) => folder === true || (from.key !== '' && to.key !== ''), EMPTY_KEY),

@@ -28,8 +28,8 @@ const RETRY_MS: readonly number[] = [2_000, 5_000, 15_000, 30_000];
 
 export class JobRun {
   readonly record: JobRecord;
-  /** The steps that succeeded, in the order in which they did. */
-  readonly done = new Set<JobStep>();
+  /** The steps that succeeded, in the order in which they did, each with the step that reverts it. */
+  readonly done = new Map<JobStep, JobStep>();
   /** Never rejects. */
   readonly ended: Promise<void>;
   undoneBy: string | undefined;
@@ -83,7 +83,7 @@ export class JobRun {
     const { record } = this;
     try {
       if (record.relink === undefined) await this.#runSteps();
-      else for (const step of record.steps) this.done.add(step);
+      else for (const step of record.steps) this.done.set(step, { from: step.to ?? step.from, to: step.from });
       closing.throwIfAborted();
       if (record.kind === 'move' && this.done.size > 0) await this.#relink();
       closing.throwIfAborted();
@@ -109,7 +109,7 @@ export class JobRun {
     // A key may be taken by another key that this job has moved away since.
     for (let count = 0; count < this.done.size;) {
       count = this.done.size;
-      const vacated = new Set([...this.done].map(({ from }) => idOf(from)));
+      const vacated = new Set([...this.done.keys()].map(({ from }) => idOf(from)));
       await this.#attempt(this.#failedWith('KEY_EXISTS').filter(({ to }) => to !== undefined && vacated.has(idOf(to))));
     }
     const attachments: JobStep[] = [];
@@ -131,9 +131,8 @@ export class JobRun {
     return eachLimit(steps, KEYS_AT_ONCE, async (step) => {
       if (stop.aborted || closing.aborted) return;
       try {
-        await runStep({ ports, job: this.record, isResumed: this.#isResumed }, step);
+        this.done.set(step, await runStep({ ports, job: this.record, isResumed: this.#isResumed }, step));
         this.#errors.delete(step);
-        this.done.add(step);
       } catch (thrown) {
         const error = fromDiskError(thrown);
         if (!(error instanceof ApiError)) log('error', 'A step of a job failed.', { err: error });
@@ -145,7 +144,7 @@ export class JobRun {
 
   async #relink(): Promise<void> {
     const { ports, links, journal, closing, onChange } = this.#init;
-    const moves = [...this.done].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
+    const moves = [...this.done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
     const plan = this.record.relink ?? (await links.planRelink(moves));
     // A plan made after some links were rewritten could rewrite them again.
     if (plan.sources.length > 0) await journal.save({ ...this.record, steps: moves, relink: plan });
@@ -154,9 +153,9 @@ export class JobRun {
     await eachLimit(plan.sources, KEYS_AT_ONCE, async ({ bucket, key, rewrites }) => {
       if (closing.aborted) return;
       const name = names.get(idOf({ bucket, key })) ?? { bucket, key };
-      const isChanged = await relink(ports, name, rewrites).catch(() => undefined);
-      if (isChanged === true) this.#relinked += 1;
-      this.#areLinksIncomplete ||= isChanged === undefined;
+      const result = await relink(ports, name, rewrites).catch(() => 'skipped');
+      if (result === 'changed') this.#relinked += 1;
+      this.#areLinksIncomplete ||= result === 'skipped';
       onChange(this);
     });
   }

@@ -6,6 +6,7 @@ import type { DeletionItem, Job, JobRequest, MoveItem } from '../contract/index.
 import type { Engine, Log } from '../engine/engine.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';
+import { isLive } from '../moves/writes.ts';
 import { t } from '../shared/messages/errors.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { Journal, type JobRecord, type JobStep } from './journal.ts';
@@ -60,9 +61,13 @@ export class Jobs {
   }
 
   async startMove(items: readonly MoveItem[]): Promise<Job> {
-    const { engine, links } = this.#init;
+    const { engine, links, ports } = this.#init;
     const steps = await moveSteps(engine, links, items);
-    await prepareBuckets(engine, items);
+    const [only] = steps;
+    // A move that finds nothing must not create its target bucket.
+    const isMissing =
+      steps.length === 1 && only !== undefined && !(await ports.keys.read(only.from)).siblings.some(isLive);
+    if (!isMissing) await prepareBuckets(engine, items);
     const run = await this.#start({ kind: 'move', items }, steps);
     return items.length === 1 && items[0]?.folder !== true ? this.resultOf(run.record.id) : run.job;
   }
@@ -103,7 +108,7 @@ export class Jobs {
       record.kind === 'move'
         ? { kind: 'move', items: record.items.map((item) => ({ ...item, from: item.to, to: item.from })) }
         : { kind: record.kind === 'deletion' ? 'undeletion' : 'deletion', items: record.items };
-    const steps = [...run.done].map(({ from, to }) => (to === undefined ? { from } : { from: to, to: from }));
+    const steps = [...run.done.values()];
     const undoId = newId();
     run.undoneBy = undoId;
     try {

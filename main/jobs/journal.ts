@@ -9,6 +9,8 @@ export interface JobStep {
   readonly to?: KeyName;
   /** For an attachment, the index of its note's step. The file moves only if the note does. */
   readonly note?: number;
+  /** For an undeletion, the dots of the versions to restore. */
+  readonly versions?: readonly string[];
 }
 
 export type JobRecord = JobRequest & {

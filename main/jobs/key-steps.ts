@@ -1,19 +1,19 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
-import { covers } from '../../p2p/index.ts';
+import { isAscii, isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
-import { readText } from '../formats/charset.ts';
-import { encodeValue } from '../formats/values.ts';
-import { covering, dotOf } from '../moves/marks.ts';
+import { covering } from '../moves/marks.ts';
 import { hasArrived, moveKey } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
-import { trailOf } from '../moves/trail.ts';
-import { isLive, writeStep } from '../moves/writes.ts';
-import { essenceOf } from '../shared/content-type.ts';
+import { isDeparture, isLive, RELINKED, writeStep } from '../moves/writes.ts';
+import { inKeyOrder } from '../records/patch.ts';
+import { idOf } from '../shared/links/resolve.ts';
 import { relinked, type Rewrite } from '../shared/links/rewrites.ts';
 import { t } from '../shared/messages/errors.ts';
 import { hasCode } from '../shared/reads.ts';
 import type { JobRecord, JobStep } from './journal.ts';
+
+const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 export interface StepContext {
   readonly ports: MovePorts;
@@ -22,10 +22,20 @@ export interface StepContext {
   readonly isResumed: boolean;
 }
 
-/** @throws ApiError if the key is left as it was. */
-export function runStep(context: StepContext, { from, to }: JobStep): Promise<void> {
-  if (to !== undefined) return move(context, from, to);
-  return context.job.kind === 'deletion' ? remove(context, from) : undelete(context, from);
+/**
+ * @returns The step that reverts this one.
+ * @throws ApiError if the key is left as it was.
+ */
+export async function runStep(context: StepContext, { from, to, versions = [] }: JobStep): Promise<JobStep> {
+  if (to !== undefined) {
+    // Two moves onto one key would both find it free. A fixed order of the locks rules out a deadlock.
+    const [first, second] = idOf(from) < idOf(to) ? [from, to] : [to, from];
+    await inKeyOrder(context.ports, first, () => inKeyOrder(context.ports, second, () => move(context, from, to)));
+    return { from: to, to: from };
+  }
+  if (context.job.kind === 'deletion') return { from, versions: await remove(context, from) };
+  await undelete(context, from, versions);
+  return { from };
 }
 
 async function move({ ports, job, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
@@ -39,51 +49,56 @@ async function move({ ports, job, isResumed }: StepContext, from: KeyName, to: K
   }
 }
 
-async function remove({ ports: { keys }, job, isResumed }: StepContext, name: KeyName): Promise<void> {
+/** Returns the dots of the deleted versions; none if the key was deleted before a restart. */
+async function remove({ ports: { keys }, job, isResumed }: StepContext, name: KeyName): Promise<readonly string[]> {
   const { siblings, context } = await keys.read(name);
-  if (isResumed && siblings.some((sibling) => isLive(sibling) && sibling.writtenAt > job.startedAt)) throw changed();
-  if (siblings.some(isLive)) await keys.write({ ...name, value: undefined, contentType: '', context });
+  const live = siblings.filter(isLive);
+  if (isResumed && live.some(({ writtenAt }) => writtenAt > job.startedAt)) throw changed();
+  if (live.length > 0) await keys.write({ ...name, value: undefined, contentType: '', context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  return live.map(({ dot }) => dot);
 }
 
-/** Restores every version that the deletion replaced, so that an open conflict returns whole. */
-async function undelete({ ports, isResumed }: StepContext, name: KeyName): Promise<void> {
-  const { siblings, context, versions: all } = await trailOf(ports, name, await ports.keys.history(name));
-  if (siblings.some(isLive)) {
-    if (isResumed) return;
-    throw changed();
-  }
-  const versions = all.filter(({ at }) => at === undefined);
-  const last = versions.filter(({ dot }) => !versions.some(({ past }) => covers(past, dotOf(dot))));
-  // A write in a last-writer-wins bucket replaces versions that it has not seen.
-  const restored = ports.settingsOf(name.bucket).resolution === 'lww' ? versions.slice(0, 1) : last;
+/** Restores the given versions, so that an open conflict returns whole. Without them, it restores the last one. */
+async function undelete(
+  { ports: { keys }, isResumed }: StepContext,
+  name: KeyName,
+  dots: readonly string[],
+): Promise<void> {
+  const { siblings, context, versions } = await keys.history(name);
+  if (siblings.some(isLive) && isResumed) return;
+  if (siblings.some(isLive) || siblings.every(isDeparture)) throw changed();
+  const deleted = versions.filter(({ dot }) => dots.includes(dot));
+  const restored = deleted.length > 0 ? deleted : versions.slice(0, 1);
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  for (const { value, contentType } of restored) await ports.keys.write({ ...name, value, contentType, context });
+  for (const { value, contentType } of restored) await keys.write({ ...name, value, contentType, context });
 }
 
-/** Rewrites the links in each sibling of a key. Returns whether a text changed. */
-export async function relink(ports: MovePorts, name: KeyName, rewrites: readonly Rewrite[]): Promise<boolean> {
-  let isChanged = false;
+/** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
+export async function relink(
+  ports: MovePorts,
+  name: KeyName,
+  rewrites: readonly Rewrite[],
+): Promise<'changed' | 'same' | 'skipped'> {
+  const results = new Set<'changed' | 'skipped'>();
   for (const sibling of (await ports.keys.read(name)).siblings) {
-    const text = sibling.value && textOf(sibling.value, sibling.contentType);
-    const next = text === undefined ? undefined : relinked(text.value, sibling.contentType, rewrites);
-    if (text === undefined || next === undefined || next === text.value) continue;
-    const content = { ...sibling, value: Buffer.from(next), contentType: text.contentType };
-    await writeStep(ports, name, content, { id: ['relink', sibling.dot], past: covering([sibling]) });
-    isChanged = true;
+    const bytes = Buffer.from(sibling.value ?? []);
+    // In other charsets, Latin-1 maps each byte to itself. Only links in ASCII are then found and written.
+    const isUnicode = isUtf8(bytes) && !OTHER_CHARSET.test(sibling.contentType);
+    const charset = isUnicode ? 'utf8' : 'latin1';
+    const usable = rewrites.filter(({ from, to, label = '' }) => isUnicode || isAscii(Buffer.from(from + to + label)));
+    if (usable.length < rewrites.length || bytes.includes(0)) results.add('skipped');
+    const value = Buffer.from(relinked(bytes.toString(charset), sibling.contentType, usable), charset);
+    if (value.equals(bytes)) continue;
+    await writeStep(
+      ports,
+      name,
+      { ...sibling, value },
+      { id: [sibling.dot], past: covering([sibling]), prefix: RELINKED },
+    );
+    results.add('changed');
   }
-  return isChanged;
-}
-
-/** A text in another charset is saved as UTF-8, as the editor does. */
-function textOf(
-  bytes: Uint8Array,
-  contentType: string,
-): { readonly value: string; readonly contentType: string } | undefined {
-  const { value, encoding } = encodeValue(bytes);
-  if (encoding === 'utf8' && !value.includes('\0')) return { value, contentType };
-  const text = readText(bytes, contentType);
-  return text && { value: text.value, contentType: `${essenceOf(contentType)}; charset=utf-8` };
+  return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
 }
 
 function changed(): ApiError {

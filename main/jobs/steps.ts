@@ -1,9 +1,9 @@
 /** Expands the items of a request into one step for each key, and refuses a request that cannot work. */
-import { MOVES_BUCKET } from '../../p2p/index.ts';
+import { MOVES_BUCKET, type ListOutcome } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { DeletionItem, KeyName, MoveItem } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
-import { everyKey } from '../engine/every-key.ts';
+import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { execute } from '../engine/outcomes.ts';
 import { KEY_BYTES_MAX } from '../../p2p/bounds.ts';
 import { toKey } from '../formats/names.ts';
@@ -72,8 +72,10 @@ export async function prepareBuckets(engine: Engine, items: readonly MoveItem[])
 async function keysOf(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {
   if (folder !== true) return [{ bucket, key }];
   const names: KeyName[] = [];
+  // Keys in a partition without a reachable owner would stay behind unnoticed.
+  const onAway = ({ partial }: ListOutcome): void => requireCompleteListing(partial);
   const walk = { bucket, prefix: key, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
-  for await (const found of everyKey(engine, { ...walk, read: () => Promise.resolve() }))
+  for await (const found of everyKey(engine, { ...walk, onAway, read: () => Promise.resolve() }))
     names.push({ bucket, key: found.key });
   return names;
 }

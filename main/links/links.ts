@@ -71,7 +71,7 @@ export class Links {
       const to = resolved[at] ?? null;
       return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
     });
-    return { links, backlinks, tags: scanned.tags, complete };
+    return { links, backlinks, tags: scanned.tags, complete, ...(!this.#holdsAll(name.bucket) && { partial: true }) };
   }
 
   async resolve({ note, targets, deleted }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
@@ -114,11 +114,12 @@ export class Links {
 
   /**
    * Returns, in the order of `notes`, the files in or below each note's folder that no key outside `notes` links to. A
-   * file is listed only once. No file is listed while the index is catching up.
+   * file is listed only once. No file is listed while the index is catching up, or if it lacks part of a bucket.
    */
   async attachmentsOf(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
     const index = this.#search.linkIndex();
-    if (!(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
+    const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => this.#holdsAll(bucket));
+    if (!isWhole || !(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
     return index.attachments(notes, await this.#withTargets(notes, true));
   }
 

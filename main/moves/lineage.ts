@@ -26,6 +26,8 @@ export class Lineage {
   /** False if the context has a departure whose log entry has not arrived yet. */
   readonly isComplete: boolean;
   readonly #values: readonly Dot[];
+  readonly #seen = new WeakMap<CausalContext, readonly Move[]>();
+  readonly #arrivals = new WeakMap<CausalContext, readonly Arrival[]>();
 
   /**
    * @param context Covers the key's siblings.
@@ -46,16 +48,22 @@ export class Lineage {
 
   /** The moves that a writer with this context had seen. */
   seenBy(context: CausalContext): readonly Move[] {
-    return this.moves.filter((move) => hasMark(context, departureMark(move)));
+    const seen = this.#seen.get(context) ?? this.moves.filter((move) => hasMark(context, departureMark(move)));
+    this.#seen.set(context, seen);
+    return seen;
   }
 
   /** The arrivals of the note that has this context, highest rank first. Empty if it was created at this key. */
   arrivalsOf(context: CausalContext): readonly Arrival[] {
-    const gone = this.seenBy(context);
-    return arrivalsIn(context)
+    const known = this.#arrivals.get(context);
+    if (known !== undefined) return known;
+    const gone = new Set(this.seenBy(context).flatMap((move) => arrivalsIn(move.context).map(({ id }) => id)));
+    const arrivals = arrivalsIn(context)
       .filter((arrival) => !hasMark(context, endedMark(arrival)))
-      .filter((arrival) => !gone.some((move) => hasMark(move.context, arrivalMark(arrival))))
+      .filter(({ id }) => !gone.has(id))
       .toSorted(byRank);
+    this.#arrivals.set(context, arrivals);
+    return arrivals;
   }
 
   hasArrival(context: CausalContext, { id }: Arrival): boolean {

@@ -3,6 +3,7 @@
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
 import { covers, union, unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import { MOVED } from '../../p2p/write-id.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -46,6 +47,16 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
   await addMove(ports, move);
   await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
   await depart(ports, move, source.context);
+  if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+}
+
+/** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */
+async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
+  const [last] = (await ports.keys.history(move.from)).versions;
+  if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
+  const { siblings } = await ports.keys.read(move.to);
+  const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
+  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past });
 }
 
 /** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
@@ -132,7 +143,7 @@ function copy(
 ): Promise<string> {
   const arrival = union(over, arrivalMark(move.arrival));
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
-  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, isArrival: true });
+  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, prefix: MOVED });
 }
 
 async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {

@@ -11,7 +11,9 @@ import {
   departuresIn,
   dotOf,
   hasMark,
+  logOf,
   openQuestionsIn,
+  type Arrival,
   type MoveRef,
 } from './marks.ts';
 import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
@@ -36,6 +38,8 @@ export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState):
 export interface TrailVersion extends EarlierVersion {
   /** The key that stores this version, if the note has moved since. */
   readonly at?: KeyName;
+  /** The version belongs to a note that had the key when this one arrived. Such versions come last. */
+  readonly isOtherNote?: true;
 }
 
 export interface Trail extends HistoryOutcome {
@@ -50,38 +54,53 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
   // A vacated key keeps the history of the note that left.
   if (isPlain || siblings.every(isDeparture)) return history;
   const lineage = await lineageOf(ports, name, history, history.versions);
-  const versions: TrailVersion[] = [...ownVersions(lineage, context, history.versions)];
   const silent = new Set(history.silent);
   let { isWhole } = history;
   let [arrival] = lineage.arrivalsOf(context);
+  const here = splitVersions(lineage, context, history.versions);
+  const versions = [...here.own];
+  // A note that moves back and forth passes the same keys again.
+  const keys = new Map([[logOf(name), { history, lineage }]]);
   for (let hop = 0; arrival !== undefined && hop < HOPS_MAX; hop += 1) {
-    const move = await findMove(ports, arrival);
+    const { log, id }: Arrival = arrival;
+    const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
     isWhole &&= move !== undefined;
     if (move === undefined) break;
-    const old = await ports.keys.history(move.from);
-    const before = await lineageOf(ports, move.from, old, old.versions);
-    const moved = ownVersions(before, move.context, [...old.siblings, ...old.versions]).filter(({ dot }) =>
-      covers(move.context, dotOf(dot)),
-    );
-    versions.push(...moved.map((version) => ({ ...version, at: move.from })));
+    const old = keys.get(log)?.history ?? (await ports.keys.history(move.from));
+    const before = keys.get(log)?.lineage ?? (await lineageOf(ports, move.from, old, old.versions));
+    keys.set(log, { history: old, lineage: before });
+    const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
+    const { own } = splitVersions(before, move.context, moved);
+    versions.push(...own.map((version) => ({ ...version, at: move.from })));
     for (const member of old.silent) silent.add(member);
-    isWhole &&= old.isWhole;
+    // Later notes at the old key push this note's versions out of that key's history.
+    isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
     [arrival] = before.arrivalsOf(move.context);
   }
   const unbroken = Math.min(history.unbroken, versions.length);
-  return { ...history, versions, unbroken, silent: [...silent], isWhole };
+  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole };
 }
 
-/** Drops the versions of notes that had left the key before the note with this context was written. */
-function ownVersions<Version extends ReadSibling>(
+/**
+ * Separates the versions of the note that has this context from those of a note that it replaced at the key. Versions
+ * of notes that had moved away are dropped.
+ */
+function splitVersions(
   lineage: Lineage,
   context: CausalContext,
-  versions: readonly Version[],
-): readonly Version[] {
+  versions: readonly EarlierVersion[],
+): { readonly own: readonly TrailVersion[]; readonly others: readonly TrailVersion[] } {
   const gone = lineage.seenBy(context);
-  const left = unionOf(gone.map((move) => move.context));
-  const isLate = (version: Version): boolean => gone.some((move) => lineage.hasTaken(move, version.past));
-  return versions.filter((version) => isLive(version) && !covers(left, dotOf(version.dot)) && !isLate(version));
+  const hasLeft = ({ dot, past }: ReadSibling): boolean =>
+    gone.some((move) => covers(move.context, dotOf(dot)) || lineage.hasTaken(move, past));
+  const arrivals = lineage.arrivalsOf(context);
+  const isOwn = ({ past }: ReadSibling): boolean =>
+    arrivals.length === 0 || arrivals.some((arrival) => lineage.hasArrival(past, arrival));
+  const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
+  return {
+    own: kept.filter(isOwn),
+    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, isOtherNote: true })),
+  };
 }
 
 /** The other key that the note was moved to at the same time, until a user has chosen between the two. */

@@ -11,6 +11,8 @@ export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
 
 const FOLLOWED = 'followed-';
+/** Prefix of a write that changed only links. */
+export const RELINKED = 'relinked-';
 
 export interface Step {
   /** Names the step and its inputs. */
@@ -18,8 +20,8 @@ export interface Step {
   readonly past: CausalContext;
   /** A token that the write also covers. */
   readonly context?: string;
-  /** Marks the write as the arrival of a note. */
-  readonly isArrival?: boolean;
+  /** The prefix of the write id, if the write is an arrival or changes only links. */
+  readonly prefix?: typeof MOVED | typeof RELINKED;
 }
 
 /** Returns the token of the write. */
@@ -27,21 +29,20 @@ export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
   content: Content,
-  { id, isArrival = false, ...causality }: Step,
+  { id, prefix, ...causality }: Step,
 ): Promise<string> {
   const { value, contentType } = content;
-  const writeId = writeIdOf(content, { id, isArrival });
+  const writeId = writeIdOf(content, { id, ...(prefix && { prefix }) });
   return keys.write({ bucket, key, value, contentType, writeId, ...causality });
 }
 
 export function writeIdOf(
   { value, contentType, origin }: Content,
-  { id, isArrival = false }: Pick<Step, 'id' | 'isArrival'>,
+  { id, prefix }: Pick<Step, 'id' | 'prefix'>,
 ): string {
-  const isMove = isArrival || contentType === MOVED_TYPE;
+  const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  const prefix = origin === 'apart' ? APART : isMove ? MOVED : FOLLOWED;
-  return prefix + hashOf(...id, contentType, value);
+  return (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
 }
 
 export function isLive({ value }: Content): boolean {

@@ -102,10 +102,11 @@ function parseRecord(text: string, context: string): RecordVersion | undefined {
   return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };
 }
 
-function notOneRecord({ siblings, maybeStale }: ReadResult): ApiError {
+function notOneRecord({ siblings, maybeStale, movedTo }: ReadResult): ApiError {
   if (siblings.length === 0 && maybeStale === true)
     return new ApiError('QUORUM_UNREACHABLE', 'The devices that may have this record are offline.');
-  if (siblings.every(({ deleted }) => deleted)) return new ApiError('NOT_FOUND', 'There is no record with this key.');
+  if (siblings.every(({ deleted }) => deleted))
+    return new ApiError('NOT_FOUND', 'There is no record with this key.', movedTo && { movedTo });
   if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', 'This key has several versions. Merge them first.');
   return new ApiError('BAD_REQUEST', 'The value is not a JSON object with unique field names.');
 }

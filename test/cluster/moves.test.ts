@@ -169,6 +169,50 @@ test('MV-6 a job can be stopped, and is finished after kill -9', TIMEOUT, async 
   assert.equal((await read('Big.md')).text, names.map((name) => `[${name}](huge/${name})`).join('\n'));
 });
 
+test('MV-2 of two notes that move onto one key, the second stays', TIMEOUT, async () => {
+  const items = ['left', 'right'].map((side) => ({
+    from: { bucket: 'notes', key: `${side}/x.md` },
+    to: { bucket: 'notes', key: 'middle/x.md' },
+  }));
+  for (const { from } of items) await write(from.key, from.key);
+  const job = (
+    await ada().ask('GET', `/v1/jobs/${(await post('/v1/moves', { items })).json().id}/result`)
+  ).json() as Job;
+  assert.deepEqual([job.done, job.failures.map(({ code }) => code)], [1, ['KEY_EXISTS']]);
+  assert.equal((await read('middle/x.md')).status, 200);
+});
+
+test('MV-4 a restore neither breaks rewritten links nor replaces a note that took a title', TIMEOUT, async () => {
+  await write('then/Plan.md', 'old plan');
+  await write('then/Sketch.md', 'sketch');
+  await write('then/List.md', '[[then/Sketch]]');
+  const at = new Date().toISOString();
+  await until('the clock has advanced', () => Promise.resolve(new Date().toISOString() > at));
+  assert.equal(cli('del', 'notes', 'then/Plan.md').status, 0);
+  assert.equal((await move('then/Sketch.md', 'then/Plan.md')).status, 200);
+  const report = (await post(`/v1/buckets/notes/restore?prefix=then/&at=${at}`)).json();
+  assert.deepEqual([report.restored, report.unknown], [0, ['then/Plan.md']]);
+  assert.deepEqual([(await read('then/Plan.md')).text, (await read('then/List.md')).text], ['sketch', '[[then/Plan]]']);
+});
+
+test('MV-5 an undo restores only what the deletion removed', TIMEOUT, async () => {
+  await write('reused/a.md', 'secret');
+  assert.equal(cli('del', 'notes', 'reused/a.md').status, 0);
+  await writeToAll(ada(), path('reused/a.md'), { body: 'new' });
+  const { id } = JSON.parse(cli('del-all', 'notes', 'reused/', '--json').stdout) as Job;
+  assert.equal(cli('jobs', 'undo', id).status, 0);
+  assert.equal((await read('reused/a.md')).text, 'new');
+});
+
+test('MV-8 rewriting links keeps every other byte of a text that is not UTF-8', TIMEOUT, async () => {
+  const bytesWith = (link: string): Buffer => Buffer.from(`\xcf\xf0\xe8\xe2\xe5\xf2 [[${link}]]`, 'latin1');
+  await write('Greeting.md', bytesWith('Moscow'));
+  await write('Moscow.md', 'city');
+  assert.equal((await move('Moscow.md', 'Kazan.md')).json().relinked, 1);
+  assert.equal((await move('Kazan.md', 'Köln.md')).json().linksIncomplete, true);
+  assert.deepEqual((await read('Greeting.md')).bytes, bytesWith('Kazan'));
+});
+
 test('MV-7 a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
   await write('Saved.md', 'text');
   assert.equal((await move('Saved.md', 'Kept.md')).status, 200);

@@ -163,6 +163,21 @@ test('MV-15 two moves to the same title ask nothing', async () => {
   assert.equal(await team.finish(otherTitleOf(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
 });
 
+test('MV-17 in a last-writer-wins bucket, a write during the move reaches the new key', async () => {
+  const team = new MoveTeam({ members: 2, settings: { ...FOLDER, resolution: 'lww' } });
+  const ada = new Desk(team, 'ada');
+  await team.run(2_000);
+  await ada.write('a', '123');
+  const { keys } = ada.ports;
+  const write: typeof keys.write = async (put) => {
+    if (put.key === 'a') await keys.write({ ...nameOf('a'), value: Buffer.from('456'), contentType: 'text/plain' });
+    return keys.write(put);
+  };
+  const ports = { ...ada.ports, keys: { read: keys.read.bind(keys), history: keys.history.bind(keys), write } };
+  await team.finish(moveKey(ports, nameOf('a'), nameOf('c')));
+  assert.deepEqual((await ada.read('c')).siblings.map(lettersOf), ['456']);
+});
+
 test('MV-16 a bucket that people merge keeps its siblings where they arose', async () => {
   const work = async (ada: Desk, ben: Desk): Promise<void> => {
     await ada.move('ac');
