@@ -60,6 +60,19 @@ test('NT-42 NT-43 a note from another program is shown without its markup, and s
   await close(opened);
 });
 
+test('NT-45 text typed in a table cell is shown as typed', TIMEOUT, async () => {
+  const opened = await open('cells.md', '| a | b |\n| - | - |\n| x | y |\n\nEnd');
+  const { page } = opened;
+  const cell = page.getByTestId('editor-text').locator('td').first();
+  await cell.click();
+  await page.keyboard.press('End');
+  const typed = ' 2*4*8 \\\\server\\team\\_old a|b';
+  await page.keyboard.type(typed);
+  await page.keyboard.press('Tab');
+  await soon(async () => assert.equal(await cell.locator('.note-words').textContent(), `x${typed}\u200b`));
+  await close(opened);
+});
+
 test('NT-45 NT-46 typed text is shown as typed, and numbers follow in one undo step', TIMEOUT, async () => {
   const list = '1. a\n2. b\n3. c\n\nEnd';
   const opened = await open('typed.md', list);

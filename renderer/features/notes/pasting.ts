@@ -40,18 +40,16 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
     paste(event, view) {
       const { state } = view;
       const data = event.clipboardData;
-      const html = data?.getData('text/html') ?? '';
+      const html = textIn(data, 'text/html');
       const line = state.doc.lineAt(state.selection.main.from);
       const isCode = lineSyntaxOf(state, line).block === 'code';
       // The plain text of a copy may lack the escapes of its Markdown.
-      const own = data?.getData(OWN) ?? '';
+      const own = textIn(data, OWN);
       if (own !== '' && !own.includes('\n') && !state.readOnly && !isCode) {
         view.dispatch(state.replaceSelection(own), { userEvent: 'input.paste', scrollIntoView: true });
         return true;
       }
-      // Code editors add HTML with syntax colours; use their plain text.
-      const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
-      const isHtml = !isCode && !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;
+      const isHtml = !isCode && isConvertible(data, html);
       const isCell = isInCell(state, state.selection.main);
       if (state.readOnly || !(isHtml || isCell)) return false;
       const converted = isHtml ? fromHtml(html, data?.getData('text/rtf')) : null;
@@ -88,6 +86,16 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       return true;
     },
   });
+
+function textIn(data: DataTransfer | null, type: string): string {
+  return data?.getData(type) ?? '';
+}
+
+/** Code editors add HTML with syntax colours, so their plain text is used. */
+function isConvertible(data: DataTransfer | null, html: string): boolean {
+  const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
+  return !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;
+}
 
 /** The clipboard's plain text, without the line break that ends a copied line or cell. */
 function plain(data: DataTransfer | null): Pasted {

@@ -314,6 +314,8 @@ export class TableDom {
       userEvent,
     });
     this.#isEditing = false;
+    // The editor may have added an escape, and only its selection knows on which side of the cursor.
+    if (typed !== null && typed.text !== this.#table.text) this.showSelection(this.#view.state.selection.main);
     return true;
   }
 

@@ -113,8 +113,7 @@ function accidentAt(transaction: Transaction, before: Tree, state: EditorState, 
     from: Math.max(0, typed.from - 1),
     to: doc.lineAt(typed.to).to,
     enter(ref) {
-      // A table cell is edited as Markdown, and writes its own escapes.
-      if (places.length > 0 || ref.name === 'Table') return false;
+      if (places.length > 0 || escapesBar(state, ref)) return false;
       const { name, from, to, node } = ref;
       if ((name === 'Escape' || name === 'HardBreak') && doc.sliceString(from, from + 1) === '\\') {
         if (from <= typed.to && !deliberate.has(from) && isNew(ref) && !isInOpenLiteral(state, tree, from))
@@ -128,6 +127,13 @@ function accidentAt(transaction: Transaction, before: Tree, state: EditorState, 
     },
   });
   return places;
+}
+
+/** A table cell writes its own escapes for a bar and for the backslashes before it. */
+function escapesBar({ doc }: EditorState, { name, from, node }: SyntaxNodeRef): boolean {
+  if (name !== 'Escape' || !/^\\+\|/.test(doc.sliceString(from, doc.lineAt(from).to))) return false;
+  for (let outer = node.parent; outer !== null; outer = outer.parent) if (outer.name === 'Table') return true;
+  return false;
 }
 
 /** The offsets of the signs in the run of `*`, `~` or `=` at `at`, if the run follows an operand. */

@@ -30,7 +30,7 @@ test('WN-225 a page of the guide has a title, and text without pictures', () => 
   for (const [name, text] of pages) {
     const { title, body } = splitTitle(text);
     assert.match(title, /^[A-Z][^#]+$/, name);
-    assert.doesNotMatch(body, /!\[/, name);
+    assert.doesNotMatch(body.replaceAll(/`[^`]*`/g, ''), /!\[/, name);
   }
   assert.equal(pageOf('joining.md#invite-somebody'), 'joining');
   assert.equal(pageOf('../limits.md'), null);
