@@ -145,7 +145,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce });
-  const moves = movePortsOf(keepingFiles(engine, files));
+  const moves = { ...movePortsOf(keepingFiles(engine, files)), self: identity.signer.member };
   const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
   const links = new Links({ engine, search });
   const jobs = new Jobs({ engine, ports: moves, store, links, log: init.log });

@@ -4,7 +4,7 @@ import { toIso } from '../engine/outcomes.ts';
 import { Lineage } from './lineage.ts';
 import { departureMark, hasMark, logOf } from './marks.ts';
 import { readMoves, type MovePorts } from './move-log.ts';
-import { DEPARTED, isDeparture, writeIdOf } from './writes.ts';
+import { isDeparture } from './writes.ts';
 
 /** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
 export async function moveBehind(
@@ -23,7 +23,5 @@ export async function moveBehind(
   if (move === undefined || !isComplete) return undefined;
   const facts = { to: move.to, at: toIso(move.at) };
   if (move.fork !== undefined) return { ...facts, joins: true };
-  // A member that carries a late edit over writes the deletion again. Only the first one names the mover.
-  const first = departures.find(({ writeId }) => writeId === writeIdOf(DEPARTED, { id: [move.id] }));
-  return { ...facts, ...(first && { by: first.writtenBy }) };
+  return { ...facts, ...(move.by !== undefined && { by: move.by }) };
 }

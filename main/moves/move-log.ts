@@ -15,6 +15,8 @@ export interface MovePorts {
   readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
   readonly settingsOf: (bucket: string) => BucketSettings;
   readonly wallMs: () => number;
+  /** The member that a move's log entry names. Ports that only read have none. */
+  readonly self?: string;
 }
 
 export interface Move {
@@ -29,6 +31,8 @@ export interface Move {
   readonly versions: readonly string[];
   /** The context of each version, if there were several. They may be different notes that met at the old key. */
   readonly parts?: readonly CausalContext[];
+  /** The mover's member id. */
+  readonly by?: string;
   /** The mover's wall time in ms. */
   readonly at: number;
   /**
@@ -79,6 +83,7 @@ const stored = v.pipe(
         context,
         versions: v.array(dot),
         parts: v.exactOptional(v.array(context)),
+        by: v.exactOptional(v.string()),
         at: v.number(),
         fork: v.exactOptional(v.object({ at: name, context })),
       }),

@@ -36,10 +36,7 @@ export function writeStep(
   return keys.write({ bucket, key, value, contentType, writeId, ...causality });
 }
 
-export function writeIdOf(
-  { value, contentType, origin }: Content,
-  { id, prefix }: Pick<Step, 'id' | 'prefix'>,
-): string {
+function writeIdOf({ value, contentType, origin }: Content, { id, prefix }: Pick<Step, 'id' | 'prefix'>): string {
   const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
   // A version that a user took out of a merge must not be merged automatically at another key either.
   return (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);

@@ -140,7 +140,12 @@ export class MoveTeam {
     const settingsOf = (bucket: string): BucketSettings =>
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
-    const ports = { keys: new BulkAccess({ execute }, true, nowMs), settingsOf, wallMs: () => member.now().wallMs };
+    const ports = {
+      keys: new BulkAccess({ execute }, true, nowMs),
+      settingsOf,
+      wallMs: () => member.now().wallMs,
+      self: name,
+    };
     this.#ports.set(name, ports);
     this.#schedulers.get(name)?.stop();
     const scheduler = new MergeScheduler({
