@@ -69,8 +69,10 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await out.page.getByTestId('bucket-menu').press('Enter');
   await out.page.getByTestId('bucket-menu-items').waitFor();
   await assertAccessible(out.page, 'menu of a bucket');
-  // Export is the item after "Add files…".
-  await out.page.keyboard.press('ArrowDown');
+  await soon(async () => {
+    await out.page.keyboard.press('ArrowDown');
+    assert.notEqual(await out.page.getByTestId('open-export').getAttribute('data-highlighted'), null);
+  });
   await out.page.keyboard.press('Enter');
   await out.page.getByTestId('export-dialog').waitFor(STEP);
   await screenshotThemes(out.page, 'export');

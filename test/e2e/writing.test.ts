@@ -117,7 +117,11 @@ test('NT-60 the toolbar and shortcuts change the cell or nothing', TIMEOUT, asyn
   await page.keyboard.type('[[saw');
   await page.locator('.cm-tooltip-autocomplete').getByText('saws', { exact: true }).waitFor();
   await screenshotThemes(page, 'cell-completion');
-  await page.keyboard.press('Enter');
+  // The list ignores Enter for a moment after it opens.
+  await soon(async () => {
+    await page.keyboard.press('Enter');
+    assert.equal(await page.locator('.cm-tooltip-autocomplete').count(), 0);
+  });
   await becomes('| [red](url) lamp | see *[[saws]]* |');
   await close(opened);
 });

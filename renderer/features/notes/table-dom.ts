@@ -2,10 +2,10 @@
  * The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. The editor's
  * selection follows the focused cell's, so that commands, pastes and uploads apply to that cell.
  */
-import { completionStatus } from '@codemirror/autocomplete';
+import { completionKeymap, completionStatus } from '@codemirror/autocomplete';
 import { Annotation, EditorSelection, type SelectionRange } from '@codemirror/state';
 import { syntaxTree } from '@codemirror/language';
-import { runScopeHandlers, type EditorView } from '@codemirror/view';
+import type { EditorView } from '@codemirror/view';
 import { apply, changesOf, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/clipboard-cells.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
@@ -350,11 +350,9 @@ export class TableDom {
     if (!(field instanceof HTMLTextAreaElement) || event.isComposing) return;
     const isCompleting = COMPLETION_KEYS.has(event.key) && completionStatus(this.#view.state) === 'active';
     const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
-    const isDone = isCompleting
-      ? runScopeHandlers(this.#view, event, 'editor')
-      : isShortcut
-        ? runShortcut(this.#view, event)
-        : this.#move(event, field);
+    // A list that has just opened ignores keys. The editor's own Enter would then break the table's row.
+    if (isCompleting) completionKeymap.find(({ key }) => key === event.key)?.run?.(this.#view);
+    const isDone = isCompleting || (isShortcut ? runShortcut(this.#view, event) : this.#move(event, field));
     if (isDone) {
       event.preventDefault();
       event.stopPropagation();
