@@ -118,14 +118,19 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/hostile.test.ts',
       'test/e2e/inviting.test.ts',
       'test/e2e/layers.test.ts',
+      'test/e2e/links.test.ts',
+      'test/e2e/markdown.test.ts',
       'test/e2e/merging.test.ts',
       'test/e2e/names.test.ts',
       'test/e2e/neighbours.test.ts',
+      'test/e2e/note-page.test.ts',
       'test/e2e/pages.test.ts',
       'test/e2e/screens.test.ts',
       'test/e2e/states.test.ts',
+      'test/e2e/table.test.ts',
       'test/e2e/transfer.test.ts',
       'test/e2e/trust.test.ts',
+      'test/e2e/writing.test.ts',
     ],
   },
 ];
@@ -140,6 +145,10 @@ export interface Shortening {
 /** Files of which `npm test` runs a part. */
 export const SHORTENED: Readonly<Record<string, Shortening>> = {
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
+  'test/sim/moves/moves.test.ts': {
+    reason: 'the first 15 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '60' },
+  },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant',
     only: [
