@@ -51,14 +51,14 @@ export class Welcome {
     if (!this.ready || this.busy) return;
     this.busy = true;
     this.#failure = null;
-    const { route } = this.#app.router;
+    const { hash } = window.location;
     const { who } = this;
     try {
       if (this.mode === 'create') await this.#app.client.createTeam({ name: this.name.trim(), ...who });
       else await this.#app.client.join({ invite: this.invite.trim(), ...who });
       await this.#app.refresh();
-      // Do not redirect if the user navigated in the meantime.
-      if (this.#app.router.route === route) this.#app.router.replace({ screen: 'keys' });
+      // Do not redirect if the user navigated in the meantime. The router learns of a click only after the URL does.
+      if (window.location.hash === hash) this.#app.router.replace({ screen: 'keys' });
       this.onDone();
     } catch (error) {
       this.#failure = error;
