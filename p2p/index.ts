@@ -3,7 +3,16 @@ export { DEFAULT_CONFIG } from './config.ts';
 export type { NodeConfig } from './config.ts';
 export * from './ports.ts';
 export type * from './types.ts';
-export { covers, difference, only, union, unionOf, withWrite } from './causality/causal-context.ts';
+export {
+  covers,
+  difference,
+  EMPTY_CONTEXT,
+  intersection,
+  only,
+  union,
+  unionOf,
+  withWrite,
+} from './causality/causal-context.ts';
 export type { CausalContext } from './causality/causal-context.ts';
 export { parseDot } from './causality/dot.ts';
 export { MARK_PREFIX, withoutMarks } from './causality/marks.ts';

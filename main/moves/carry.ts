@@ -1,10 +1,10 @@
 /** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
-import { covers, difference, union, unionOf, withoutMarks, withWrite } from '../../p2p/index.ts';
+import { covers, difference, intersection, union, unionOf, withoutMarks, withWrite } from '../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../p2p/index.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
 import { mergeVersionOf } from '../formats/values.ts';
 import { isSameKey } from '../shared/same-key.ts';
-import { homeAfter, intersection, type Home } from './lineage.ts';
+import { homeAfter, type Home } from './lineage.ts';
 import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { isLive, writeStep, type Content } from './writes.ts';

@@ -2,7 +2,7 @@
 import type { KeyMove, KeyName } from '../contract/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { Lineage } from './lineage.ts';
-import { departureMark, hasMark, logOf } from './marks.ts';
+import { logOf } from './marks.ts';
 import { readMoves, type MovePorts } from './move-log.ts';
 import { isDeparture } from './writes.ts';
 
@@ -18,8 +18,7 @@ export async function moveBehind(
     ({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt,
   );
   if (written === undefined) return undefined;
-  const { moves, isComplete } = new Lineage(written.past, await readMoves(ports, logOf(name)));
-  const move = moves.find((one) => !moves.some(({ context }) => hasMark(context, departureMark(one))));
+  const { lastMove: move, isComplete } = new Lineage(written.past, await readMoves(ports, logOf(name)));
   if (move === undefined || !isComplete) return undefined;
   const facts = { to: move.to, at: toIso(move.at) };
   if (move.fork !== undefined) return { ...facts, joins: true };

@@ -1,5 +1,5 @@
 /** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
-import { covers, difference, unionOf, withoutMarks } from '../../p2p/index.ts';
+import { covers, difference, intersection, unionOf, withoutMarks } from '../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import {
@@ -44,6 +44,11 @@ export class Lineage {
       ...versions.filter(({ value }) => value !== undefined).map(({ dot }) => dot),
       ...this.moves.flatMap((move) => move.versions),
     ].map(dotOf);
+  }
+
+  /** The move that no other move has seen. Among concurrent ones, it is the one with the highest rank. */
+  get lastMove(): Move | undefined {
+    return this.moves.find((move) => !this.moves.some(({ context }) => hasMark(context, departureMark(move))));
   }
 
   /** The moves that a writer with this context had seen. */
@@ -106,10 +111,6 @@ export class Lineage {
 
 export function partsOf({ parts, context }: Move): readonly CausalContext[] {
   return parts ?? [context];
-}
-
-export function intersection(a: CausalContext, b: CausalContext): CausalContext {
-  return difference(a, difference(a, b));
 }
 
 /** Reads the log only if a note has left the key. */

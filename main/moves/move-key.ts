@@ -2,7 +2,7 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, union, unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
 import { MOVED } from '../../p2p/write-id.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
@@ -116,7 +116,7 @@ async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target:
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
     const there = contextOf(target);
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
-      await copy(ports, move, version, { context: '', past: unionOf([]) });
+      await copy(ports, move, version, { context: '', past: EMPTY_CONTEXT });
   }
   await depart(ports, move, '');
 }

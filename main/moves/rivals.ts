@@ -2,8 +2,8 @@
  * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
  * is moved into the other, and the note then asks which title it should keep.
  */
-import { union, unionOf, type ReadOutcome } from '../../p2p/index.ts';
-import { homeAfter, intersection, Lineage, partsOf } from './lineage.ts';
+import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../p2p/index.ts';
+import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
 import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
@@ -46,7 +46,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     context: arrivalMark(loser.arrival),
     versions: [],
     at: ports.wallMs(),
-    fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : unionOf([]) },
+    fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : EMPTY_CONTEXT },
   };
   await addMove(ports, move);
   // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.

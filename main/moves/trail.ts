@@ -7,10 +7,8 @@ import {
   answerMark,
   arrivalsIn,
   covering,
-  departureMark,
   departuresIn,
   dotOf,
-  hasMark,
   logOf,
   openQuestionsIn,
   type Arrival,
@@ -27,8 +25,7 @@ export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState):
   const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
   const lineage = await lineageOf(ports, name, state);
-  const isLast = (move: Move): boolean => !lineage.moves.some(({ context }) => hasMark(context, departureMark(move)));
-  const move = lineage.moves.find(isLast);
+  const move = lineage.lastMove;
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
   const home = (await homeAfter(ports, move))?.name ?? move.to;
   const canFollow = isFollowedIn(ports, name.bucket) && ports.settingsOf(home.bucket).resolution !== 'lww';

@@ -28,18 +28,13 @@ export interface Step {
 export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
-  content: Content,
+  { value, contentType, origin }: Content,
   { id, prefix, ...causality }: Step,
 ): Promise<string> {
-  const { value, contentType } = content;
-  const writeId = writeIdOf(content, { id, ...(prefix && { prefix }) });
-  return keys.write({ bucket, key, value, contentType, writeId, ...causality });
-}
-
-function writeIdOf({ value, contentType, origin }: Content, { id, prefix }: Pick<Step, 'id' | 'prefix'>): string {
   const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  return (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
+  const writeId = (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
+  return keys.write({ bucket, key, value, contentType, writeId, ...causality });
 }
 
 export function isLive({ value }: Content): boolean {

@@ -66,6 +66,11 @@ export function difference(context: CausalContext, less: CausalContext): CausalC
   );
 }
 
+/** The writes covered by both contexts. */
+export function intersection(a: CausalContext, b: CausalContext): CausalContext {
+  return difference(a, difference(a, b));
+}
+
 /** A context that covers exactly one write. */
 export function only({ actor, counter }: Dot): CausalContext {
   return canonical([[actor, [{ from: counter, to: counter }]]]);

@@ -8,7 +8,16 @@
  */
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
-import { covers, difference, EMPTY_CONTEXT, seenTwice, unionOf, upperEntries, withWrite } from './causal-context.ts';
+import {
+  covers,
+  difference,
+  EMPTY_CONTEXT,
+  intersection,
+  seenTwice,
+  unionOf,
+  upperEntries,
+  withWrite,
+} from './causal-context.ts';
 import { withoutMarks } from './marks.ts';
 import { onePerWrite } from './replaced-writes.ts';
 import type { StoredSibling } from './sibling.ts';
@@ -119,7 +128,7 @@ export function closestOf(siblings: Round): Round {
 }
 
 function commonTo([first = EMPTY_CONTEXT, ...others]: readonly CausalContext[]): CausalContext {
-  return others.reduce((all, one) => difference(all, difference(all, one)), first);
+  return others.reduce((all, one) => intersection(all, one), first);
 }
 
 /** Whether these versions cover every write that any two siblings share, so that no later common ancestor can exist. */
