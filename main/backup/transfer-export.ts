@@ -10,7 +10,6 @@
  */
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome } from '../../p2p/index.ts';
 import { decodeManifest } from '../formats/manifest.ts';
-import { partKey } from '../files/parts.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -170,5 +169,5 @@ const NOWHERE = { needed: 1, acks: 0, durable: 0 };
 /** The keys of the parts of every file among the siblings. */
 function partsOf({ siblings }: ExportOutcome): ReadonlySet<string> {
   const files = siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
-  return new Set(files.flatMap(({ id, hashes }) => hashes.map((hash, index) => partKey(id, index, hash))));
+  return new Set(files.flatMap(({ parts }) => parts.map(({ key }) => key)));
 }

@@ -123,7 +123,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     phone: true,
     async handle(host, { dot, offset, length = Infinity, asText = false, ...name }) {
       const manifest = host.manifests.get(dot) ?? (await loadManifest(host, name, dot));
-      const partEnd = (Math.floor(offset / manifest.partBytes) + 1) * manifest.partBytes;
+      const partEnd = (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES;
       const end = Math.min(manifest.size, offset + length, partEnd);
       const pieces: Buffer[] = [];
       if (offset < end) for await (const piece of host.session.files.read(manifest, offset, end)) pieces.push(piece);

@@ -11,7 +11,16 @@ import type { KeyName, WriteResult } from '../contract/index.ts';
 import { cutInParts } from './cut.ts';
 import { newId, startOfIds } from './file-ids.ts';
 import { FolderQuota } from './folder-quota.ts';
-import { encodeManifest, FILE_BYTES_MAX, PART_BYTES, storedTypeOf, type Manifest } from '../formats/manifest.ts';
+import {
+  encodeManifest,
+  FILE_BYTES_MAX,
+  manifestWith,
+  PART_BYTES,
+  partIndexAt,
+  partKey,
+  storedTypeOf,
+  type Manifest,
+} from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
 import { type KnownPart, type NewPart, Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
@@ -134,13 +143,7 @@ export class Files {
     checkFileSize(size);
     if (hashes.length !== Math.ceil(size / PART_BYTES))
       throw new ApiError('BAD_REQUEST', `hashes: a file of ${size} bytes has ${Math.ceil(size / PART_BYTES)} parts`);
-    return recordOf({
-      id: await this.#idOf(name, { uploadId, fileId }),
-      size,
-      contentType,
-      partBytes: PART_BYTES,
-      hashes,
-    });
+    return recordOf({ id: await this.#idOf(name, { uploadId, fileId }), size, contentType, hashes });
   }
 
   /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`. */
@@ -163,30 +166,23 @@ export class Files {
     const size = all.reduce((sum, part) => sum + part.size, 0);
     if (told !== undefined && size !== told)
       throw new ApiError('BAD_REQUEST', `The body has ended after ${size} of ${told} bytes.`);
-    return recordOf({
-      id,
-      size,
-      contentType: incoming.contentType,
-      partBytes: PART_BYTES,
-      hashes: all.map(({ hash }) => hash),
-    });
+    return recordOf({ id, size, contentType: incoming.contentType, hashes: all.map(({ hash }) => hash) });
   }
 
   /** Streams a file's bytes; `end` is exclusive. @throws ApiError `QUORUM_UNREACHABLE`. */
   async *read(manifest: Manifest, start = 0, end = manifest.size): AsyncGenerator<Buffer, void> {
-    const { partBytes } = manifest;
     await this.#opened?.touch(manifest.id);
-    const last = Math.ceil(end / partBytes);
+    const last = start < end ? Math.min(manifest.parts.length, partIndexAt(manifest, end - 1) + 1) : 0;
     const ahead: Promise<Buffer>[] = [];
-    const first = Math.floor(start / partBytes);
+    const first = partIndexAt(manifest, start);
     let next = first;
     for (let index = first; index < last; index += 1) {
       // Read ahead only after the first part has shown that the file is available.
       const until = index === first ? first + 1 : Math.min(last, index + READ_AHEAD);
       for (; next < until; next += 1) ahead.push(quiet(this.parts.read(manifest, next, next > first)));
       const part = await ahead.shift();
-      if (part !== undefined)
-        yield part.subarray(Math.max(0, start - index * partBytes), Math.max(0, end - index * partBytes));
+      const offset = manifest.parts[index]?.offset ?? 0;
+      if (part !== undefined) yield part.subarray(Math.max(0, start - offset), end - offset);
     }
   }
 
@@ -298,17 +294,29 @@ export function checkFileSize(size: number): void {
   if (size > FILE_BYTES_MAX) throw tooLarge();
 }
 
-function recordOf(manifest: Manifest): EncodedManifest {
+function recordOf({
+  size,
+  hashes,
+  ...facts
+}: Omit<Manifest, 'format' | 'parts'> & { readonly hashes: readonly Buffer[] }): EncodedManifest {
+  const manifest = manifestWith(
+    { ...facts, format: 1 },
+    hashes.map((hash, place) => ({
+      key: partKey({ id: facts.id, place, hash }),
+      size: Math.min(PART_BYTES, size - place * PART_BYTES),
+      hash,
+    })),
+  );
   return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
 }
 
-function tooFewCopies({ hashes }: Manifest, { index, needed, holders }: ScarcePart): ApiError {
+function tooFewCopies({ parts }: Manifest, { index, needed, holders }: ScarcePart): ApiError {
   const facts = { needed, acks: holders.length, durable: holders.length };
   return new ApiError(
     'QUORUM_UNREACHABLE',
     t.phrase('partLacksCopies', {
       part: String(index + 1),
-      parts: String(hashes.length),
+      parts: String(parts.length),
       copies: String(holders.length),
       needed: String(needed),
     }),

@@ -2,8 +2,8 @@
  * Ensures that an upload's parts have enough copies before its manifest is written. Parts that this member wrote to a
  * quorum are known to. For parts from an earlier attempt or an offline write, the owners are queried.
  */
-import type { Manifest } from '../formats/manifest.ts';
-import { partKey, type Parts } from './parts.ts';
+import { type Manifest, partKey } from '../formats/manifest.ts';
+import type { Parts } from './parts.ts';
 
 /** A part with fewer copies than its write requires. */
 export interface ScarcePart {
@@ -34,7 +34,7 @@ export class PartCopies {
   /** Records that a part was written to a quorum. */
   note(id: string, { index, hash }: { readonly index: number; readonly hash: Buffer }): void {
     const keys = this.#enough.get(id) ?? new Set();
-    keys.add(partKey(id, index, hash));
+    keys.add(partKey({ id, place: index, hash }));
     this.#enough.delete(id);
     this.#enough.set(id, keys);
     const [oldest] = this.#enough.keys();
@@ -48,11 +48,12 @@ export class PartCopies {
    * @throws ApiError `QUORUM_UNREACHABLE` if rewriting fails.
    */
   async complete(manifest: Manifest, w: unknown): Promise<ScarcePart | undefined> {
-    const { id, hashes } = manifest;
+    const { id } = manifest;
+    const hashes = manifest.parts.map(({ hash }) => hash);
     const untilMs = performance.now() + COPYING_MS;
     const least = w === 'all' ? Infinity : typeof w === 'number' ? w : 0;
     const completeOne = async (index: number, hash: Buffer): Promise<ScarcePart | undefined> => {
-      if (least <= 1 && this.#enough.get(id)?.has(partKey(id, index, hash)) === true) return undefined;
+      if (least <= 1 && this.#enough.get(id)?.has(partKey({ id, place: index, hash })) === true) return undefined;
       const { holders, owners, needed: usual } = await this.#parts.copiesOf(id, { index, hash });
       const needed = Math.max(usual, Math.min(least, owners));
       if (holders.length < needed) {

@@ -16,7 +16,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, Phrase } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
-import { decodeManifest, type Manifest } from '../formats/manifest.ts';
+import { decodeManifest, type Manifest, partKey } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { Semaphore } from './semaphore.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -66,7 +66,6 @@ const PART_TIMEOUT_MS = 60_000;
 /** After this timeout, fallbacks replace unresponsive owners. */
 const OWNERS_TIMEOUT_MS = 20_000;
 const PAGE = 1_000;
-const INDEX_DIGITS = 5;
 const PART_KEY = /^part\/[\w-]{22}\/(\d{5})\/([\w-]{43})$/;
 const PART_TYPE = 'application/vnd.ringleaf.part';
 const OWNER_TYPE = 'application/json';
@@ -101,7 +100,7 @@ export class Parts {
   /** @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async write(id: string, { index, bytes, hash }: NewPart, { isAwaited, ...w }: Writing): Promise<void> {
     await this.#put(
-      { key: partKey(id, index, hash), value: bytes, contentType: PART_TYPE, ...w },
+      { key: partKey({ id, place: index, hash }), value: bytes, contentType: PART_TYPE, ...w },
       isAwaited ? WAITS_MS : [],
     );
   }
@@ -111,26 +110,21 @@ export class Parts {
    * offline.
    * @throws ApiError `QUORUM_UNREACHABLE`, naming the devices that may have the part.
    */
-  async read({ id, hashes }: Manifest, index: number, isAwaited: boolean): Promise<Buffer> {
-    const hash = hashes[index];
-    if (hash === undefined) throw new RangeError(`A file of ${hashes.length} parts has none with the number ${index}.`);
+  async read({ id, parts }: Manifest, index: number, isAwaited: boolean): Promise<Buffer> {
+    const part = parts[index];
+    if (part === undefined) throw new RangeError(`A file of ${parts.length} parts has none with the number ${index}.`);
+    const { key, hash } = part;
     const isGood = (bytes: Uint8Array): boolean => hash.equals(sha256(bytes));
     const opened = await this.#kept?.opened.read(id, index);
     if (opened !== undefined && isGood(opened)) return opened;
-    const command = {
-      kind: 'get',
-      bucket: PARTS_BUCKET,
-      key: partKey(id, index, hash),
-      r: 'one',
-      timeoutMs: PART_TIMEOUT_MS,
-    } as const;
+    const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
     const ask = (isHere: boolean): Promise<Outcome> =>
       this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
     // Parts are immutable, so a local copy with the right hash needs no quorum.
     const first = await ask(true);
     const isOther = first.kind === 'read' && !first.siblings.some(({ value }) => value !== undefined && isGood(value));
     const outcome = isOther ? await ask(false) : first;
-    const position = { part: String(index + 1), parts: String(hashes.length) };
+    const position = { part: String(index + 1), parts: String(parts.length) };
     if (outcome.kind === 'unreachable')
       throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
     const { siblings, replies } = expect(outcome, 'read');
@@ -158,15 +152,12 @@ export class Parts {
   }
 
   /** @throws ApiError `NOT_FOUND` if a part is definitely missing, and not merely on an offline device. */
-  async mustBeThere({ id, hashes }: Manifest): Promise<void> {
+  async mustBeThere({ id, parts: named }: Manifest): Promise<void> {
     const { parts, isWhole } = await this.known(id);
-    const there = new Set(parts.map(({ index, hash }) => partKey(id, index, hash)));
-    const lacking = hashes.findIndex((hash, index) => !there.has(partKey(id, index, hash)));
+    const there = new Set(parts.map(({ index, hash }) => partKey({ id, place: index, hash })));
+    const lacking = named.findIndex(({ key }) => !there.has(key));
     if (isWhole && lacking >= 0)
-      throw new ApiError(
-        'NOT_FOUND',
-        t.phrase('partGone', { part: String(lacking + 1), parts: String(hashes.length) }),
-      );
+      throw new ApiError('NOT_FOUND', t.phrase('partGone', { part: String(lacking + 1), parts: String(named.length) }));
   }
 
   /** Returns the responding holders of a part, its write quorum and its number of owners. */
@@ -174,7 +165,7 @@ export class Parts {
     id: string,
     { index, hash }: Pick<KnownPart, 'index' | 'hash'>,
   ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
-    const placement = { kind: 'placement', bucket: PARTS_BUCKET, key: partKey(id, index, hash) } as const;
+    const placement = { kind: 'placement', bucket: PARTS_BUCKET, key: partKey({ id, place: index, hash }) } as const;
     const { primaries, holders, dots } = expect(await executeWithRetry(this.#engine, placement), 'placed');
     const current = holders.filter((holder) => holder.dots.some((dot) => dots.includes(dot)));
     return {
@@ -416,10 +407,6 @@ export class Parts {
 
 export function sha256(bytes: Uint8Array): Buffer {
   return createHash('sha256').update(bytes).digest();
-}
-
-export function partKey(id: string, index: number, hash: Buffer): string {
-  return `part/${id}/${String(index).padStart(INDEX_DIGITS, '0')}/${hash.toString('base64url')}`;
 }
 
 function ownerKey(id: string, { bucket, key }: KeyName): string {

@@ -5,6 +5,7 @@ import { importCommand, keyLine, settingsLine } from '../../../../main/backup/ba
 import { exportLines } from '../../../../main/backup/transfer-export.ts';
 import { importLines } from '../../../../main/backup/transfer-import.ts';
 import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
+import { manifestFor } from '../files/manifests.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../p2p/index.ts';
 import { PARTS_BUCKET, STAMP_MAX } from '../../../../p2p/index.ts';
@@ -170,13 +171,7 @@ test('BK-102 on request an export has what can be reached', async () => {
 });
 
 test('BK-102 a backup lists files whose parts are unreachable', async () => {
-  const manifest = {
-    id: 'A'.repeat(22),
-    size: 10,
-    contentType: 't/x',
-    partBytes: 512 * 1024,
-    hashes: [Buffer.alloc(32)],
-  };
+  const manifest = manifestFor([Buffer.alloc(10)], 't/x');
   const beyond = (command: Command): Outcome | undefined => {
     if (command.kind === 'list')
       return { kind: 'listed', entries: [entry('film')], next: undefined, partial: [], isMaybeStale: true };

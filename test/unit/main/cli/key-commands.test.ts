@@ -4,6 +4,7 @@ import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
+import { manifestFor } from '../files/manifests.ts';
 import { run, withMember } from './fake-member.ts';
 
 const sibling = (dot: string, value: string, more: object = {}) => ({
@@ -159,13 +160,7 @@ test('CL-191 a new value has the type of the file that it replaces', async () =>
 });
 
 test('CL-195 changing a file’s type keeps its parts', async () => {
-  const photo = {
-    id: 'q-kuQnI0u-pMEqc2NJMA0w',
-    size: 9,
-    contentType: 'application/octet-stream',
-    partBytes: 9,
-    hashes: [Buffer.alloc(32)],
-  };
+  const photo = manifestFor([Buffer.alloc(9)], 'application/octet-stream', 'q-kuQnI0u-pMEqc2NJMA0w');
   const version = sibling('a:1', encodeManifest(photo).toString('base64'), {
     encoding: 'base64',
     contentType: storedTypeOf(photo),

@@ -264,7 +264,7 @@ test('FI-6 a read waiting for a device does not block other reads', async () => 
       ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }
       : undefined;
   let waiting = 10;
-  const readers = lost.hashes.map((_, index) => files.parts.read(lost, index, true).finally(() => (waiting -= 1)));
+  const readers = lost.parts.map((_, index) => files.parts.read(lost, index, true).finally(() => (waiting -= 1)));
   assert.equal((await files.parts.read(there, 0, false)).length, PART_BYTES);
   assert.equal(waiting, 10);
   isAway = false;

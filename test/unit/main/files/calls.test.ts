@@ -2,16 +2,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FILE_CALLS, type FilesHost } from '../../../../main/files/calls.ts';
 import { encodeManifest, PART_BYTES, storedTypeOf } from '../../../../main/formats/manifest.ts';
+import { manifestFor } from './manifests.ts';
 
 function hostWith(bytes: Buffer): FilesHost {
-  const facts = { id: 'A'.repeat(22), size: bytes.length, contentType: 'text/plain' };
-  const hashes = Array.from({ length: Math.ceil(bytes.length / PART_BYTES) }, () => Buffer.alloc(32, 1));
-  const version = {
-    dot: 'a:1',
-    value: encodeManifest({ ...facts, partBytes: PART_BYTES, hashes }),
-    contentType: storedTypeOf(facts),
-    writtenAt: 0,
-  };
+  const facts = manifestFor(
+    Array.from({ length: Math.ceil(bytes.length / PART_BYTES) }, (_, at) =>
+      bytes.subarray(at * PART_BYTES, (at + 1) * PART_BYTES),
+    ),
+    'text/plain',
+  );
+  const version = { dot: 'a:1', value: encodeManifest(facts), contentType: storedTypeOf(facts), writtenAt: 0 };
   const files = { read: (_record: object, from: number, to: number) => [bytes.subarray(from, to)] };
   const engine = {
     execute: () => ({ kind: 'read', siblings: [version], replies: [] }),

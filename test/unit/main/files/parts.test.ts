@@ -8,19 +8,14 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { Files, type FilesInit } from '../../../../main/files/files.ts';
 import { OpenedParts } from '../../../../main/files/opened-parts.ts';
-import { PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
-import { type PartsEngine, sha256 } from '../../../../main/files/parts.ts';
+import { PART_BYTES } from '../../../../main/formats/manifest.ts';
+import type { PartsEngine } from '../../../../main/files/parts.ts';
+import { manifestFor } from './manifests.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
-const MANIFEST: Manifest = {
-  id: 'A'.repeat(22),
-  size: 2 * PART_BYTES + 10,
-  contentType: 'a/b',
-  partBytes: PART_BYTES,
-  hashes: PARTS.map(sha256),
-};
+const MANIFEST = manifestFor(PARTS, 'a/b');
 
 function filesWith(
   answer: (index: number) => Buffer | undefined,

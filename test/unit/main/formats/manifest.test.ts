@@ -8,11 +8,14 @@ import {
   FILE_BYTES_MAX,
   fileFactsOf,
   HASH_BYTES,
+  manifestWith,
   PART_BYTES,
+  partKey,
   storedTypeOf,
   type Manifest,
 } from '../../../../main/formats/manifest.ts';
 import { CONTENT_TYPE_BYTES_MAX, VALUE_BYTES_MAX } from '../../../../p2p/bounds.ts';
+import { manifestFor } from '../files/manifests.ts';
 
 const id = fc.uint8Array({ minLength: 16, maxLength: 16 }).map((bytes) => Buffer.from(bytes).toString('base64url'));
 const contentType = fc.string({
@@ -20,24 +23,30 @@ const contentType = fc.string({
   maxLength: 255,
   unit: fc.integer({ min: 0x20, max: 0x7e }).map((code) => String.fromCharCode(code)),
 });
+const hash = fc.uint8Array({ minLength: HASH_BYTES, maxLength: HASH_BYTES }).map((bytes) => Buffer.from(bytes));
+const chunk = fc.record({ generation: id, place: fc.nat(), size: fc.integer({ min: 1, max: VALUE_BYTES_MAX }), hash });
 const manifest: fc.Arbitrary<Manifest> = fc
   .record({
+    format: fc.constantFrom(1 as const, 2 as const),
     id,
     contentType,
-    partBytes: fc.integer({ min: 1, max: 1_000 }),
-    hashes: fc.array(
-      fc.uint8Array({ minLength: HASH_BYTES, maxLength: HASH_BYTES }).map((bytes) => Buffer.from(bytes)),
-      { maxLength: 5 },
-    ),
+    chunks: fc.array(chunk, { maxLength: 5 }),
   })
-  .chain((one) =>
-    fc
-      .integer({
-        min: Math.max(0, one.partBytes * (one.hashes.length - 1) + 1),
-        max: one.partBytes * one.hashes.length,
-      })
-      .map((size) => ({ ...one, size: one.hashes.length === 0 ? 0 : size })),
-  );
+  .map(({ chunks, ...facts }) => {
+    const largest = Math.max(...chunks.map(({ size }) => size));
+    return manifestWith(
+      facts,
+      chunks.map(({ size, ...name }, place) =>
+        facts.format === 2
+          ? { key: partKey({ ...name, id: facts.id }), size, hash: name.hash }
+          : {
+              key: partKey({ id: facts.id, place, hash: name.hash }),
+              size: place === chunks.length - 1 ? size : largest,
+              hash: name.hash,
+            },
+      ),
+    );
+  });
 
 test('FI-7 a manifest round-trips, and its content type has the file’s type', () => {
   fc.assert(
@@ -53,20 +62,16 @@ test('FI-7 a manifest round-trips, and its content type has the file’s type', 
 });
 
 test('FI-7 the largest file’s manifest fits in a value', () => {
-  const hashes = Array.from({ length: FILE_BYTES_MAX / PART_BYTES }, () => Buffer.alloc(HASH_BYTES, 65));
-  const bytes = encodeManifest({
-    id: 'A'.repeat(22),
-    size: FILE_BYTES_MAX,
-    contentType: 'text/plain',
-    partBytes: PART_BYTES,
-    hashes,
-  });
+  const name = { id: 'A'.repeat(22), generation: 'A'.repeat(22), place: 0, hash: Buffer.alloc(HASH_BYTES, 65) };
+  const part = { key: partKey(name), size: PART_BYTES / 2, hash: name.hash };
+  const parts = Array.from({ length: FILE_BYTES_MAX / part.size }, () => part);
+  const bytes = encodeManifest(manifestWith({ format: 2, id: name.id, contentType: 'text/plain' }, parts));
   assert.ok(bytes.length < VALUE_BYTES_MAX);
   assert.throws(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
 });
 
 test('FI-7 an invalid manifest is an ordinary value', () => {
-  const sound = { id: 'A'.repeat(22), size: 10, contentType: 'a/b', partBytes: 10, hashes: [Buffer.alloc(HASH_BYTES)] };
+  const sound = manifestFor([Buffer.alloc(6), Buffer.alloc(4)], 'a/b');
   const bytes = encodeManifest(sound);
   const type = storedTypeOf(sound);
   assert.equal(decodeManifest(bytes, 'application/octet-stream'), undefined);
@@ -78,7 +83,8 @@ test('FI-7 an invalid manifest is an ordinary value', () => {
       fileFactsOf(`${type.slice(0, 40)}${String.fromCharCode(...noise)}`);
     }),
   );
-  for (const bad of [{ partBytes: 0 }, { partBytes: VALUE_BYTES_MAX + 1 }, { size: 11 }, { size: 0 }])
+  const sized = (size: number) => ({ parts: sound.parts.map((part) => ({ ...part, size })) });
+  for (const bad of [sized(0), sized(VALUE_BYTES_MAX + 1), { size: 13 }, { size: 0 }])
     assert.equal(decodeManifest(encodeManifest({ ...sound, ...bad }), type), undefined);
 });
 

@@ -14,7 +14,7 @@ import { parseStartOptions } from '../../../../main/device/options.ts';
 import { realParts } from '../../../../main/member/parts.ts';
 import { openStoredRecords } from '../../../../main/backup/stored-records.ts';
 import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
-import { partKey, sha256 } from '../../../../main/files/parts.ts';
+import { manifestFor } from '../files/manifests.ts';
 import { EMPTY_CONTEXT, only, unionOf } from '../../../../p2p/causality/causal-context.ts';
 import { compareDots, parseDot } from '../../../../p2p/causality/dot.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
@@ -504,13 +504,7 @@ test('RP-13 only local-only writes are imported from a stale store', async () =>
     (counter: number) => ({ actor: 'alone', counter }),
   ];
   const bytes = Buffer.from('a picture of last year');
-  const picture = {
-    id: 'A'.repeat(22),
-    size: bytes.length,
-    contentType: 'image/png',
-    partBytes: bytes.length,
-    hashes: [sha256(bytes)],
-  };
+  const picture = manifestFor([bytes], 'image/png');
   await hold(RECORD.bucket, RECORD.key, [
     [known, Buffer.from('theirs'), 'text/plain'],
     [alone(8), Buffer.from('mine'), 'text/plain'],
@@ -518,7 +512,7 @@ test('RP-13 only local-only writes are imported from a stale store', async () =>
   await hold('notes', 'deleted since', [[older(1), Buffer.from('x'), 'text/plain']]);
   await hold('notes', 'known, then deleted', [[alone(7), Buffer.from('x'), 'text/plain']]);
   await hold('notes', 'renamed alone', [[alone(9), encodeManifest(picture), storedTypeOf(picture)]]);
-  await hold(PARTS_BUCKET, partKey(picture.id, 0, sha256(bytes)), [[older(2), bytes, 'application/vnd.ringleaf.part']]);
+  await hold(PARTS_BUCKET, picture.parts[0]?.key ?? '', [[older(2), bytes, 'application/vnd.ringleaf.part']]);
   await store.close();
   writeFileSync(
     join(dataDir, from, 'ringleaf.json'),

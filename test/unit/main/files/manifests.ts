@@ -1,0 +1,14 @@
+/** Builds manifests for tests. */
+import { sha256 } from '../../../../main/files/parts.ts';
+import { type Manifest, manifestWith, partKey } from '../../../../main/formats/manifest.ts';
+
+/** The format 1 manifest of a file with these parts. */
+export function manifestFor(parts: readonly Uint8Array[], contentType: string, id = 'A'.repeat(22)): Manifest {
+  return manifestWith(
+    { format: 1, id, contentType },
+    parts.map((bytes, place) => {
+      const hash = sha256(bytes);
+      return { key: partKey({ id, place, hash }), size: bytes.length, hash };
+    }),
+  );
+}
