@@ -31,6 +31,7 @@ export {
   HISTORY_DAYS_MAX,
   HISTORY_VERSIONS_MAX,
 } from './membership/bucket-registry.ts';
+export { LEVEL } from './membership/level.ts';
 export { addressesToAdvertise } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState as Standing } from './membership/local-member.ts';
 export { isPersonName } from './membership/person-name.ts';

@@ -54,6 +54,8 @@ export type Lane = 'quorum' | 'bulk';
 export const PARTS_BUCKET = '.ringleaf-file-parts';
 /** The bucket that records where keys were moved to. */
 export const MOVES_BUCKET = '.ringleaf-moves';
+/** The prefix of the empty buckets whose settings record the levels of the team and its members. */
+export const LEVEL_BUCKETS = '.ringleaf-level-';
 
 /** Lists and events omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {

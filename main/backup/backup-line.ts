@@ -12,7 +12,7 @@
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BackupSibling, BucketSettings, Command, ExportOutcome } from '../../p2p/index.ts';
-import { DEFAULT_SETTINGS, STAMP_MAX } from '../../p2p/index.ts';
+import { DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
@@ -20,6 +20,7 @@ import { isWellFormed, toKey, toStoredBucket } from '../formats/names.ts';
 import { checkParams, SETTINGS } from '../formats/schemas.ts';
 import type { FileLine } from '../formats/json-lines.ts';
 import { parseLine } from '../formats/json-lines.ts';
+import { ASKED_BUCKET } from '../records/everywhere.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../formats/values.ts';
 
@@ -79,6 +80,11 @@ const SETTINGS_LINE = v.object({
   // Outside `settings`, because earlier releases reject unknown settings but ignore unknown top-level fields.
   merging: v.exactOptional(merging),
 });
+
+/** Whether a bucket's settings belong in a backup. Markers that describe the team itself do not. */
+export function isBackedUp(bucket: string): boolean {
+  return bucket !== ASKED_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
+}
 
 /** Includes the line feed. */
 export function settingsLine(

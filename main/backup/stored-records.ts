@@ -25,8 +25,7 @@ import {
 } from '../../p2p/index.ts';
 import { PARTITIONS_MAX } from '../../p2p/bounds.ts';
 import { openStore, readAt, readTable, type ReadAt } from '../../storage/index.ts';
-import { keyLine, settingsLine } from './backup-line.ts';
-import { ASKED_BUCKET } from '../records/everywhere.ts';
+import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeManifest } from '../formats/manifest.ts';
 import { decodeCredentials } from '../device/team-credentials.ts';
 import { readIfExists, STORE_DIR } from '../device/data-dir.ts';
@@ -146,7 +145,7 @@ interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
 async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
   for (const { bytes } of await store.meta('bucket/')) {
     const { bucket, settings } = decodeBucketRecord(bytes);
-    if (bucket !== ASKED_BUCKET) yield settingsLine(bucket, settings);
+    if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
   }
   const [anyOf, backupOf] = [storedBackups(team), storedBackups(team, writes)];
   const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);

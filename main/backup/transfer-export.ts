@@ -14,8 +14,7 @@ import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
-import { keyLine, settingsLine } from './backup-line.ts';
-import { ASKED_BUCKET } from '../records/everywhere.ts';
+import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -48,7 +47,7 @@ export async function* exportLines(
     isMaybeStale = false,
   } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
   const settings = new Map(
-    configured.filter(({ bucket }) => bucket !== ASKED_BUCKET).map((one) => [one.bucket, one.settings]),
+    configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
   const names = only === undefined ? [...new Set([...buckets, ...settings.keys()])] : [only];
   const reading = await readingOf(

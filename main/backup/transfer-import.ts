@@ -20,7 +20,7 @@ import { expect } from '../engine/outcomes.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
 import type { ImportCommand } from './backup-line.ts';
-import { importCommand, LINE_BYTES_MAX } from './backup-line.ts';
+import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { ApiErrorBody, ImportReport } from '../contract/index.ts';
@@ -139,6 +139,8 @@ class ImportRun {
       return;
     }
     if (command.kind === 'import-bucket') {
+      // Older releases export markers like any other settings.
+      if (!isBackedUp(command.bucket)) return;
       await this.#idle();
       await this.#importLine(line, command);
       return;

@@ -138,6 +138,8 @@ export interface InviteInfo {
     readonly byPerson: string | null;
     readonly at: string | null;
   } | null;
+  /** ISO 8601. When a device was last refused because its release is too old for the team's level. */
+  readonly tooOldAt?: string;
 }
 
 export interface NewInvite {

@@ -183,6 +183,8 @@ export interface InviteText {
   readonly addresses: readonly string[];
   /** Unix time in ms. */
   readonly expiresAt: number;
+  /** The level that a release needs to read the invite. */
+  readonly level: number;
 }
 
 export type InviteReading =

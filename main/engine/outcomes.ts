@@ -261,13 +261,17 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }:
   };
 }
 
-export function toInviteInfo({ inviteId, madeAt, expiresAt, usedBy, usedAt }: InviteRecord, whoIs: WhoIs): InviteInfo {
+export function toInviteInfo(
+  { inviteId, madeAt, expiresAt, usedBy, usedAt, tooOldAt }: InviteRecord,
+  whoIs: WhoIs,
+): InviteInfo {
   const isoOrNull = (wallMs: number | null): string | null => (wallMs === null ? null : toIso(wallMs));
   return {
     inviteId,
     madeAt: isoOrNull(madeAt),
     expiresAt: toIso(expiresAt),
     used: usedBy === null ? null : { ...toBy(usedBy, whoIs), at: isoOrNull(usedAt) },
+    ...(tooOldAt !== undefined && { tooOldAt: toIso(tooOldAt) }),
   };
 }
 
@@ -328,4 +332,6 @@ export interface InviteRecord {
   readonly expiresAt: number;
   readonly usedBy: MemberId | null;
   readonly usedAt: number | null;
+  /** When a device was last refused because its release is too old. */
+  readonly tooOldAt?: number;
 }

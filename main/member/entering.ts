@@ -1,4 +1,5 @@
 /** Creates or joins a team. */
+import { LEVEL } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Params } from '../contract/index.ts';
 import type { NewTeam } from '../team/calls.ts';
@@ -98,7 +99,7 @@ export class Entering {
     const joined = await parts.joinTeam({
       identity,
       invite,
-      request: new Uint8Array(),
+      request: Uint8Array.of(LEVEL),
       timeoutMs: JOIN_TIMEOUT_MS,
       mdns: options.mdns,
       log,

@@ -1,5 +1,5 @@
 /** Starts and stops everything that a member runs while it is in a team: the engine, the network and the features. */
-import { addressesToAdvertise, StoreReadOnlyError } from '../../p2p/index.ts';
+import { addressesToAdvertise, isActive, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -30,6 +30,7 @@ import type {
   RunningHost,
 } from '../engine/engine.ts';
 import { Invites } from '../team/invites.ts';
+import { TeamLevel } from '../team/level.ts';
 import { SavedAddresses } from '../device/saved-addresses.ts';
 import { AutoMerge } from '../records/auto-merge.ts';
 import { LateNetwork } from './late-network.ts';
@@ -50,6 +51,7 @@ export interface TeamSession extends TeamServices {
   readonly moves: MovePorts;
   readonly jobs: Jobs;
   readonly files: Files;
+  readonly level: TeamLevel;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
   network(): NetworkFacts | null;
@@ -101,6 +103,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     setAside: init.setAside,
   });
   const { engine } = membership;
+  const level = new TeamLevel({ engine, team: charter.team.id, self: identity.signer.member });
+  if (isActive(engine.standing().status)) void level.announce();
   let lost: ListenPlan['lost'] = [];
   const start = async (): Promise<RunningHost> => {
     await assertCanListen(init.options.listen);
@@ -108,7 +112,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     ({ lost } = plan);
     if (lost.length > 0)
       init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
-    return joinNetwork(init, membership, { invites, kept, listen: plan.listen });
+    return joinNetwork(init, membership, { invites, level, kept, listen: plan.listen });
   };
   let network: LateNetwork | undefined;
   const closers = [
@@ -173,6 +177,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       teamName: team.name,
       inviter: identity.signer.member,
       addresses,
+      // An older device that pairs must get as far as joining, so that this side can show why it was refused.
+      level: madeFor === undefined ? level.current() : 0,
     });
     return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt) };
   };
@@ -199,6 +205,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     moves,
     jobs,
     files,
+    level,
     online: network?.online ?? Promise.resolve(),
     addresses: () => network?.host?.addresses() ?? [],
     network: () => (network?.host === undefined ? null : { ...network.host.seen(), portsLost: lost }),
@@ -207,6 +214,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     async stop() {
       for (const close of closers) close();
       await lettingIn.close();
+      level.stop();
       jobs.close();
       merging.stop();
       collector.stop();
@@ -234,6 +242,7 @@ function hostForPairing({ options }: SessionInit, engine: Engine, host: RunningH
 
 interface NetworkInit {
   readonly invites: Invites;
+  readonly level: TeamLevel;
   readonly kept: SavedAddresses;
   readonly listen: readonly string[];
 }
@@ -241,7 +250,7 @@ interface NetworkInit {
 async function joinNetwork(
   { parts, identity, charter, options, store, log }: SessionInit,
   membership: Membership,
-  { invites, kept, listen }: NetworkInit,
+  { invites, level, kept, listen }: NetworkInit,
 ): Promise<RunningHost> {
   const listenAt = (addresses: readonly string[]): Promise<RunningHost> =>
     parts.startHost({
@@ -259,7 +268,13 @@ async function joinNetwork(
           // A clone of this data folder holds the same invites, and each may admit only one device.
           if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
           const asks = membership.mayAdmit(joiner);
-          if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again')))
+          const isRecent = (): boolean => {
+            // Releases of level 0 send an empty request.
+            if (level.admits(joiner, request[0] ?? 0)) return true;
+            log('warn', 'A device was not let in: its release is too old for this team.', { joiner });
+            return false;
+          };
+          if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again', isRecent)))
             return { ok: false, reason: 'refused' };
           log('info', 'A device was let in by an invite.', { joiner });
           return { ok: true, answer: membership.admit(joiner, request) };

@@ -30,6 +30,7 @@ const ROW = v.object({
   madeFor: v.nullish(v.string(), null),
   usedBy: v.nullable(v.string()),
   usedAt: time,
+  tooOldAt: time,
 });
 type Row = v.InferOutput<typeof ROW>;
 
@@ -67,6 +68,7 @@ export class Invites {
         madeFor,
         usedBy: null,
         usedAt: null,
+        tooOldAt: null,
       });
       return { inviteId, secret, expiresAt };
     });
@@ -76,12 +78,15 @@ export class Invites {
    * Checks the joiner's proof of the secret and durably marks the invite as used. Returns whether the joiner is
    * admitted.
    * @param isKnown True if the joiner is already a member, in which case it cannot retry.
+   * @param isRecent Called if the invite is valid. If the joiner's release is too old, the invite stays open and records
+   * the attempt.
    */
   redeem(
     inviteId: string,
     proofCheck: (secret: Uint8Array) => boolean,
     joiner: MemberId,
     isKnown = false,
+    isRecent: () => boolean = () => true,
   ): Promise<boolean> {
     return this.#inTurn(async () => {
       const name = nameOf(inviteId);
@@ -92,11 +97,12 @@ export class Invites {
         !proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')))
       )
         return false;
-      if (row.usedBy === joiner) return !isKnown;
+      if (row.usedBy === joiner) return !isKnown && isRecent();
       const usedAt = this.#wallMs();
       if (row.usedBy !== null || row.expiresAt <= usedAt) return false;
-      await this.#keep(name, { ...row, usedBy: joiner, usedAt });
-      return true;
+      const isAdmitted = isRecent();
+      await this.#keep(name, isAdmitted ? { ...row, usedBy: joiner, usedAt } : { ...row, tooOldAt: usedAt });
+      return isAdmitted;
     });
   }
 
@@ -106,8 +112,17 @@ export class Invites {
     const records = (await this.#store.meta(ROWS)).flatMap(({ name, bytes }): readonly InviteRecord[] => {
       const row = decodeRow(bytes);
       if (row === undefined || (row.usedBy === null && row.expiresAt <= now)) return [];
-      const { madeAt, expiresAt, usedBy, usedAt } = row;
-      return [{ inviteId: name.slice(ROWS.length), madeAt, expiresAt, usedBy, usedAt }];
+      const { madeAt, expiresAt, usedBy, usedAt, tooOldAt } = row;
+      return [
+        {
+          inviteId: name.slice(ROWS.length),
+          madeAt,
+          expiresAt,
+          usedBy,
+          usedAt,
+          ...(tooOldAt !== null && { tooOldAt }),
+        },
+      ];
     });
     return records.sort((a, b) => (b.madeAt ?? 0) - (a.madeAt ?? 0) || (a.inviteId < b.inviteId ? -1 : 1));
   }

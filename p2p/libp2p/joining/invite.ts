@@ -7,11 +7,13 @@ import { ADDRESS_BYTES_MAX, ADVERTISED_ADDRESSES_MAX, MEMBER_BYTES_MAX, TEAM_NAM
 import { fromBase64url, toBase64url } from '../../bytes/base64url.ts';
 import { ByteReader } from '../../bytes/byte-reader.ts';
 import { ByteWriter } from '../../bytes/byte-writer.ts';
+import { LEVEL } from '../../membership/level.ts';
 import type { MemberId } from '../../types.ts';
 
 export const INVITE_ID_BYTES = 8;
 export const INVITE_SECRET_BYTES = 16;
-const INVITE_VERSION = 1;
+/** The version byte is this plus the team's level, so that an older release rejects the invite and names the cause. */
+const FIRST_VERSION = 1;
 const PREFIX = 'ringleaf://join/';
 const TEXT_MAX_CHARS = 8_192;
 
@@ -28,6 +30,8 @@ export interface Invite {
   readonly secret: Uint8Array;
   /** Wall ms. */
   readonly expiresAt: number;
+  /** The level that a release needs to read the invite. Absent for level 0. */
+  readonly level?: number;
 }
 
 export class InviteInvalidError extends Error {
@@ -36,7 +40,10 @@ export class InviteInvalidError extends Error {
 
 /** @throws InviteInvalidError if a field exceeds its limit, which would make the text undecodable. */
 export function encodeInvite(invite: Invite): string {
-  const writer = new ByteWriter().u8(INVITE_VERSION).text(invite.teamId).text(invite.teamName);
+  const writer = new ByteWriter()
+    .u8(FIRST_VERSION + (invite.level ?? 0))
+    .text(invite.teamId)
+    .text(invite.teamName);
   writer.text(invite.inviter).raw(invite.inviteId).raw(invite.secret).varint(invite.expiresAt);
   writer.varint(invite.addresses.length);
   for (const address of invite.addresses) writer.text(withoutMember(address, invite.inviter));
@@ -58,7 +65,7 @@ export function decodeInvite(text: string): Invite {
   const body = isLink ? whole.slice(PREFIX.length).replace(/\/$/, '') : whole;
   const bytes = body === '' ? undefined : fromBase64url(body);
   // Any word can be valid base64, so a bare code must also start with the version byte.
-  if (bytes === undefined || (!isLink && bytes[0] !== INVITE_VERSION))
+  if (bytes === undefined || (!isLink && !isKnownVersion(bytes[0] ?? 0)))
     throw new InviteInvalidError('This is not a Ringleaf invite.');
   try {
     return decodeBody(new ByteReader(bytes));
@@ -68,10 +75,15 @@ export function decodeInvite(text: string): Invite {
   }
 }
 
+function isKnownVersion(version: number): boolean {
+  return version >= FIRST_VERSION && version <= FIRST_VERSION + LEVEL;
+}
+
 function decodeBody(reader: ByteReader): Invite {
-  if (reader.u8() !== INVITE_VERSION) {
-    throw new InviteInvalidError('The invite was made by another version of Ringleaf.');
-  }
+  const version = reader.u8();
+  if (!isKnownVersion(version))
+    throw new InviteInvalidError('The invite was made by another version of Ringleaf. Update this device.');
+  const level = version - FIRST_VERSION;
   const teamId = reader.text(MEMBER_BYTES_MAX);
   const teamName = reader.text(TEAM_NAME_BYTES_MAX);
   const inviter = reader.text(MEMBER_BYTES_MAX);
@@ -83,5 +95,5 @@ function decodeBody(reader: ByteReader): Invite {
   for (let index = 0; index < count; index += 1) addresses.push(reader.text(ADDRESS_BYTES_MAX));
   reader.end();
   if (teamId === '' || inviter === '' || count === 0) throw new InviteInvalidError('The invite is empty.');
-  return { teamId, teamName, inviter, addresses, inviteId, secret, expiresAt };
+  return { teamId, teamName, inviter, addresses, inviteId, secret, expiresAt, ...(level > 0 && { level }) };
 }

@@ -1,0 +1,118 @@
+/**
+ * The team's level: the newest formats that members may write. Levels are recorded as the settings of empty marker
+ * buckets, which every release replicates to all members, keeps on disk and never deletes:
+ *
+ *     .ringleaf-level-1-TEAM-MEMBER    the member understands level 1
+ *     .ringleaf-level-1-TEAM           the team is at level 1
+ *
+ * Only a marker's existence counts, so a level never falls. The team id keeps a marker from applying to another team
+ * that imports an older release's backup.
+ */
+import { DEFAULT_SETTINGS, isActive, LEVEL, LEVEL_BUCKETS, type MemberId } from '../../p2p/index.ts';
+import type { Engine } from '../engine/engine.ts';
+
+export interface LevelInit {
+  readonly engine: Pick<Engine, 'execute' | 'bucketsWithSettings' | 'members'>;
+  readonly team: string;
+  readonly self: MemberId;
+  /** The level that this release understands. */
+  readonly own?: number;
+}
+
+/** Delay before a member's marker is written again after the disk refused it. */
+const RETRY_MS = 10_000;
+/** How long an admitted device counts as a member before its record arrives. */
+const ARRIVAL_MS = 60_000;
+
+export class TeamLevel {
+  readonly #init: LevelInit;
+  readonly #own: number;
+  /** Older devices that this member has admitted, and when. */
+  readonly #admitted = new Map<MemberId, number>();
+  #raising: Promise<boolean> | undefined;
+  #isReached = false;
+  #retry: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(init: LevelInit) {
+    this.#init = init;
+    this.#own = init.own ?? LEVEL;
+  }
+
+  /** Records the level that this member understands. Retries in the background if the disk refuses. */
+  async announce(): Promise<void> {
+    const { self } = this.#init;
+    if ((this.#levels().get(self) ?? 0) >= this.#own || (await this.#mark(self)) || this.#isStopped) return;
+    this.#retry = setTimeout(() => void this.announce(), RETRY_MS).unref();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#retry);
+  }
+
+  /** The team's level, as far as this device knows. */
+  current(): number {
+    return this.#levels().get(undefined) ?? 0;
+  }
+
+  /**
+   * Returns true if the team is at this release's level. Raises the level first if all members are known to understand
+   * it. Call this before writing a format that older releases would damage.
+   */
+  async reach(): Promise<boolean> {
+    this.#isReached ||= this.current() >= this.#own;
+    if (this.#isReached) return true;
+    if (this.#raising === undefined && (this.behind().length > 0 || this.#awaitsOlderDevice())) return false;
+    this.#raising ??= this.#mark(undefined).finally(() => (this.#raising = undefined));
+    return this.#raising;
+  }
+
+  /** The members that are not known to understand this release's level. They need an update, or to be online once. */
+  behind(): MemberId[] {
+    const { engine, self } = this.#init;
+    const levels = this.#levels();
+    return engine
+      .members()
+      .filter(({ record }) => isActive(record.status) && record.member !== self)
+      .map(({ record }) => record.member)
+      .filter((member) => (levels.get(member) ?? 0) < this.#own);
+  }
+
+  /**
+   * Decides whether a device that understands `level` may join. An older device that is admitted blocks `reach` from
+   * now on, before its record arrives.
+   */
+  admits(joiner: MemberId, level: number): boolean {
+    if (level >= this.#own) return level >= this.current();
+    if (level < this.current() || this.#raising !== undefined) return false;
+    this.#admitted.set(joiner, performance.now());
+    return true;
+  }
+
+  #awaitsOlderDevice(): boolean {
+    for (const { record } of this.#init.engine.members()) this.#admitted.delete(record.member);
+    for (const [member, atMs] of this.#admitted)
+      if (performance.now() - atMs > ARRIVAL_MS) this.#admitted.delete(member);
+    return this.#admitted.size > 0;
+  }
+
+  /** The highest marker of each member. The team's own is listed under `undefined`. */
+  #levels(): ReadonlyMap<MemberId | undefined, number> {
+    const levels = new Map<MemberId | undefined, number>();
+    for (const { bucket } of this.#init.engine.bucketsWithSettings()) {
+      if (!bucket.startsWith(LEVEL_BUCKETS)) continue;
+      const [, level, team, member] = /^(\d+)-([^-]+)(?:-(.+))?$/.exec(bucket.slice(LEVEL_BUCKETS.length)) ?? [];
+      if (team === this.#init.team) levels.set(member, Math.max(Number(level), levels.get(member) ?? 0));
+    }
+    return levels;
+  }
+
+  /** Writes a member's marker, or the team's. Resolves with true once the marker is on disk. */
+  async #mark(member: MemberId | undefined): Promise<boolean> {
+    const { engine, team } = this.#init;
+    const bucket = `${LEVEL_BUCKETS}${this.#own}-${team}${member === undefined ? '' : `-${member}`}`;
+    await engine.execute({ kind: 'import-bucket', bucket, settings: DEFAULT_SETTINGS, dryRun: false });
+    return (this.#levels().get(member) ?? 0) >= this.#own;
+  }
+}

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { MemberSnapshot } from '../../../../main/engine/engine.ts';
+import { toBucket } from '../../../../main/formats/names.ts';
+import { TeamLevel, type LevelInit } from '../../../../main/team/level.ts';
+import { DEFAULT_SETTINGS, type MemberStatus } from '../../../../p2p/index.ts';
+
+/** Members that share their bucket settings at once. */
+function teamOf(statuses: Record<string, MemberStatus>) {
+  const markers = new Set<string>();
+  const disk = { isFull: false };
+  const engine: LevelInit['engine'] = {
+    async execute(command) {
+      await Promise.resolve();
+      if (disk.isFull) return { kind: 'read-only', message: 'full' };
+      if (command.kind === 'import-bucket') markers.add(command.bucket);
+      return { kind: 'bucket-imported', isTaken: true };
+    },
+    bucketsWithSettings: () => [...markers].map((bucket) => ({ bucket, settings: DEFAULT_SETTINGS })),
+    members: () =>
+      Object.entries(statuses).map(([member, status]) => ({ record: { member, status } }) as MemberSnapshot),
+  };
+  const at = (self: string, own = 1, team = 'ab12'): TeamLevel => new TeamLevel({ engine, team, self, own });
+  return { markers, disk, at };
+}
+
+test('MB-170 the level is raised by the first reach() once every active member understands it', async () => {
+  const { at } = teamOf({ ada: 'up', ben: 'joining', cy: 'leaving', dan: 'left', eve: 'removed' });
+  const ada = at('ada');
+  assert.deepEqual(ada.behind(), ['ben', 'cy']);
+  await at('ben').announce();
+  assert.equal(await ada.reach(), false);
+  await at('cy', 2).announce();
+  assert.deepEqual([ada.behind(), ada.current()], [[], 0]);
+  assert.equal(await ada.reach(), true);
+  assert.equal(at('ben').current(), 1);
+  assert.equal(await at('cy', 2).reach(), false);
+});
+
+test('MB-170 a level that the disk refuses is not reached', async () => {
+  const { at, disk } = teamOf({ ada: 'up' });
+  const ada = at('ada');
+  disk.isFull = true;
+  assert.equal(await ada.reach(), false);
+  disk.isFull = false;
+  assert.equal(await ada.reach(), true);
+});
+
+test('MB-171 the level stays when an older device that was admitted apart appears', async () => {
+  const statuses: Record<string, MemberStatus> = { ada: 'up' };
+  const { at } = teamOf(statuses);
+  await at('ada').reach();
+  statuses['old'] = 'up';
+  assert.deepEqual([await at('ada').reach(), at('ada').behind()], [true, ['old']]);
+});
+
+test('MB-172 an older device is refused during and after the raise, and blocks it if admitted before', async () => {
+  const early = teamOf({ ada: 'up' }).at('ada');
+  assert.equal(early.admits('old', 0), true);
+  assert.equal(await early.reach(), false);
+
+  const late = teamOf({ ada: 'up' }).at('ada');
+  const raising = late.reach();
+  assert.equal(late.admits('old', 0), false);
+  await raising;
+  assert.deepEqual([late.admits('old', 0), late.admits('new', 1), late.admits('newer', 2)], [false, true, true]);
+});
+
+test('MB-173 markers of another team do not count, and clients cannot write markers', async () => {
+  const { at, markers } = teamOf({ ada: 'up' });
+  await at('ada', 1, 'cd34').reach();
+  assert.equal(at('ada').current(), 0);
+  assert.equal(markers.size, 1);
+  for (const marker of markers) assert.throws(() => toBucket(marker), /reserved/);
+});
