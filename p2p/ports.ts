@@ -251,6 +251,8 @@ export interface StoreCounts {
   readonly hints: ReadonlyMap<MemberId, number>;
   /** Total size of each member's hints. Updated with every batch, without scanning. */
   readonly hintBytes: ReadonlyMap<MemberId, number>;
+  /** Total size of the file parts that are stored in plain files. An object and its hints count once. */
+  readonly fileBytes: number;
   /** False while hints are being recounted, so that the figures may be too low. */
   readonly knowsHints: boolean;
   /** False while any count is being recomputed and may be too low. */

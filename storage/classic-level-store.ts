@@ -270,12 +270,13 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   counts(): StoreCounts {
-    const { keys, conflicts, hints, hintBytes } = this.#batchBuilder.counters;
+    const { keys, conflicts, hints, hintBytes, fileBytes } = this.#batchBuilder.counters;
     return {
       keys,
       conflicts,
       hints,
       hintBytes,
+      fileBytes,
       knowsHints: this.#batchBuilder.knowsHints,
       isCounted: !this.#batchBuilder.isCounting,
       corrupt: this.#database.corrupt,

@@ -1,5 +1,5 @@
 /**
- * Counts of keys, conflicts and hints, and the size of the hints. They are kept in memory and saved with each batch
+ * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
@@ -13,13 +13,22 @@ export interface Counters {
   readonly hints: ReadonlyMap<MemberId, number>;
   /** The total size of the hinted objects for each member. */
   readonly hintBytes: ReadonlyMap<MemberId, number>;
+  /** The total size of the objects in part files. */
+  readonly fileBytes: number;
 }
 
-export const NO_COUNTERS: Counters = { keys: 0, conflicts: new Map(), hints: new Map(), hintBytes: new Map() };
+export const NO_COUNTERS: Counters = {
+  keys: 0,
+  conflicts: new Map(),
+  hints: new Map(),
+  hintBytes: new Map(),
+  fileBytes: 0,
+};
 
 /** The counters of a group that is being built. The draft is discarded if the group fails. */
 export class CountersDraft {
   keys: number;
+  fileBytes: number;
   readonly conflicts: Map<BucketName, number>;
   readonly hints: Map<MemberId, number>;
   readonly hintBytes: Map<MemberId, number>;
@@ -27,6 +36,7 @@ export class CountersDraft {
 
   constructor(from: Counters) {
     this.keys = from.keys;
+    this.fileBytes = from.fileBytes;
     this.conflicts = new Map(from.conflicts);
     this.hints = new Map(from.hints);
     this.hintBytes = new Map(from.hintBytes);
@@ -40,6 +50,11 @@ export class CountersDraft {
     if (keys === 0 || bucket === PARTS_BUCKET) return;
     this.keys = Math.max(0, this.keys + keys);
     this.#changed = true;
+  }
+
+  addFileBytes(bytes: number): void {
+    this.fileBytes = Math.max(0, this.fileBytes + bytes);
+    this.#changed ||= bytes !== 0;
   }
 
   addConflicts(bucket: BucketName, conflicts: number): void {
@@ -76,6 +91,8 @@ interface Saved {
   readonly hintBytes?: readonly (readonly [MemberId, number])[];
   /** Missing in rows saved by releases that counted file parts as keys. */
   readonly withoutParts?: true;
+  /** Missing in rows saved by releases without part files. */
+  readonly fileBytes?: number;
 }
 
 function totalConflicts({ conflicts }: Pick<Counters, 'conflicts'>): number {
@@ -83,13 +100,14 @@ function totalConflicts({ conflicts }: Pick<Counters, 'conflicts'>): number {
 }
 
 export function encodeCounters(counters: Counters): Buffer {
-  const { keys, hints, hintBytes } = counters;
+  const { keys, hints, hintBytes, fileBytes } = counters;
   const saved: Saved = {
     keys,
     conflicts: totalConflicts(counters),
     hints: [...hints],
     hintBytes: [...hintBytes],
     withoutParts: true,
+    fileBytes,
   };
   return Buffer.from(JSON.stringify(saved));
 }
@@ -103,10 +121,10 @@ export interface SavedCounters {
 
 /** Returns `undefined` for a row from an earlier release that lacks some counters. */
 export function decodeCounters(payload: Buffer): SavedCounters | undefined {
-  const { keys, hints, hintBytes, withoutParts = false } = JSON.parse(payload.toString()) as Saved;
+  const { keys, hints, hintBytes, withoutParts = false, fileBytes = 0 } = JSON.parse(payload.toString()) as Saved;
   if (hintBytes === undefined) return undefined;
   return {
-    counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes) },
+    counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes), fileBytes },
     countsParts: !withoutParts,
   };
 }

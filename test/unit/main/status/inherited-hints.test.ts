@@ -11,6 +11,7 @@ const NONE: StoreCounts = {
   hintBytes: new Map(),
   knowsHints: true,
   isCounted: true,
+  fileBytes: 0,
   corrupt: 0,
   readOnly: undefined,
 };

@@ -10,6 +10,7 @@ const EMPTY_STORE: StoreCounts = {
   hintBytes: new Map(),
   knowsHints: true,
   isCounted: true,
+  fileBytes: 0,
   corrupt: 0,
   readOnly: undefined,
 };
