@@ -7,11 +7,11 @@ const TICKS_PER_SECOND = 100;
 /** Idle members still gossip every second, so "quiet" means below this share of a core for three samples in a row. */
 const QUIET = { looks: 3, everyMs: 1_000, share: 0.12 };
 
-/** User and system time of the processes, µs. */
+/** User and system time of the processes and their ended children, µs. */
 export function cpuMicros(pids: readonly number[]): number {
   const ticks = pids.map((pid) => {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
-    return Number(fields[11]) + Number(fields[12]);
+    return fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
   });
   return (ticks.reduce((sum, one) => sum + one, 0) / TICKS_PER_SECOND) * 1_000_000;
 }
