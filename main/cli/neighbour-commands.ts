@@ -49,6 +49,7 @@ export async function admit(call: Invocation): Promise<ExitCode> {
         const isWelcome = isYes(said);
         if (await answer(call, asking.memberId, isWelcome)) {
           call.out(call.json ? `${JSON.stringify(asking)}\n` : `let in ${show(who)}\n`);
+          await warnOfLevel(call);
           return 0;
         }
       }
@@ -60,6 +61,13 @@ export async function admit(call: Invocation): Promise<ExitCode> {
     terminal.close();
     await door({ method: 'DELETE' });
   }
+}
+
+/** A device reveals its release only when it joins, which is after pairing. */
+async function warnOfLevel(call: Invocation): Promise<void> {
+  const { level } = (await call.client.json({ path: at('status') })) as Status;
+  if (level !== undefined && level.current > 0)
+    call.warn('a release that is too old for this team is still refused: "ringleaf status" then says so');
 }
 
 async function search(call: Invocation, wanted: string | undefined): Promise<NeighboursInfo> {

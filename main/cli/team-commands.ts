@@ -127,6 +127,7 @@ export function status(call: Invocation): Promise<ExitCode> {
         ['conflicts', now.counts.siblings],
         ['partitions', now.counts.partitions],
         ['members', `${now.counts.alive} of ${now.counts.members} alive`],
+        ...levelRows(now),
         ['hints', now.hints],
         ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
         ['last repair round', now.antiEntropy.lastRound],
@@ -141,6 +142,19 @@ export function status(call: Invocation): Promise<ExitCode> {
       ],
     ),
   );
+}
+
+function levelRows({ level, version }: Status): readonly (readonly [string, string | number])[] {
+  if (level === undefined) return [];
+  const effect =
+    level.current >= level.understood
+      ? 'it cannot open newer large files'
+      : 'sending only the changes of files and emptying the Trash wait for it';
+  return [
+    ['level', level.current],
+    ...level.behind.map(({ name }) => ['needs an update', `${name}, to ${version}: ${effect}`] as const),
+    ...(level.refusedAt === null ? [] : [['refused a device', `${level.refusedAt}: its release is too old`] as const]),
+  ];
 }
 
 export function members(call: Invocation): Promise<ExitCode> {
@@ -212,9 +226,11 @@ export function invite(call: Invocation): Promise<ExitCode> {
 }
 
 function invitesTable(all: readonly InviteInfo[]): string {
-  const rows = all.map(({ inviteId, madeAt, expiresAt, used }) => [
+  const rows = all.map(({ inviteId, madeAt, expiresAt, used, tooOldAt }) => [
     inviteId,
-    used === null ? 'open' : `used by ${formatAuthor({ id: used.by, name: used.byName, person: used.byPerson })}`,
+    used === null
+      ? `open${tooOldAt === undefined ? '' : '; refused a release that is too old'}`
+      : `used by ${formatAuthor({ id: used.by, name: used.byName, person: used.byPerson })}`,
     madeAt,
     expiresAt,
     used?.at,

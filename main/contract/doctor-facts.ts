@@ -1,5 +1,6 @@
 /** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/status` collect it. */
 import type { MemberStatus } from '../../p2p/index.ts';
+import type { LevelInfo } from './status.ts';
 
 export interface InterfaceFact {
   readonly name: string;
@@ -91,6 +92,7 @@ export interface DoctorFacts {
   /** Addresses that the user entered. They are dialled at every start. */
   readonly keptAddresses: readonly string[];
   readonly members: readonly MemberFact[];
+  readonly level?: LevelInfo;
   /** `null` if this device is in no team or was removed. */
   readonly network: NetworkFacts | null;
   /** `refusedRecords` counts the damaged records found since startup that no reachable member could repair. */

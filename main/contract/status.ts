@@ -19,6 +19,18 @@ export interface StatusCalls {
   repair: (params: { readonly bucket?: string }) => RepairReport;
 }
 
+/** The formats that the team may write, and the devices that hold them back. */
+export interface LevelInfo {
+  /** The team's level. It never falls, and releases below it cannot join. */
+  readonly current: number;
+  /** The level of this release. */
+  readonly understood: number;
+  /** The members that are not known to understand this release's level. */
+  readonly behind: readonly { readonly memberId: string; readonly name: string }[];
+  /** ISO 8601. When this device refused a joiner with an older release; `null` after 15 minutes, or once it joins. */
+  readonly refusedAt: string | null;
+}
+
 export interface Status {
   readonly memberId: string;
   readonly name: string;
@@ -31,6 +43,8 @@ export interface Status {
   /** `null` until a team was made or joined. */
   readonly team: TeamInfo | null;
   readonly membership: MembershipInfo | null;
+  /** Absent unless this device is a member. */
+  readonly level?: LevelInfo;
   readonly counts: {
     readonly keys: number;
     readonly partitions: number;

@@ -112,8 +112,10 @@ function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {
   return new Set(hosts.filter((host) => !host.startsWith('127.') && host !== '::1'));
 }
 
-function releases({ members, release: own }: DoctorFacts): Finding | undefined {
+/** `level-findings.ts` reports the members that are below this release's level. */
+function releases({ members, level, release: own }: DoctorFacts): Finding | undefined {
   const seen = members
+    .filter(({ memberId }) => level?.behind.some((one) => one.memberId === memberId) !== true)
     .flatMap(({ self, name, release }) =>
       self || release === null || release === own ? [] : [t.phrase('otherReleaseSeen', { name, release, own })],
     )

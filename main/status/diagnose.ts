@@ -5,6 +5,7 @@ import { t } from '../shared/messages/findings.ts';
 import { plainCount } from '../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
 import { finding, isInTeam, otherMembers } from './finding.ts';
+import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 
 /** Returns at least one finding, most severe first. */
@@ -13,6 +14,7 @@ export function diagnose(facts: DoctorFacts): readonly Finding[] {
     ...teamFindings(facts),
     ...quarantineFindings(facts),
     ...deviceFindings(facts),
+    ...levelFindings(facts),
     ...networkFindings(facts),
     ...syncFindings(facts),
   ];

@@ -4,7 +4,7 @@ import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../contract/doctor-facts.ts';
 import { reportOf, type DoctorReport } from '../contract/doctor-report.ts';
 import { freeBytesOf } from './folder.ts';
-import type { StatusSource } from './status.ts';
+import { levelFrom, type StatusSource } from './status.ts';
 
 export interface ReportSource extends StatusSource {
   /** `null` without a team, and after this device was removed. */
@@ -36,6 +36,7 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
     listen: source.listen(),
     keptAddresses: source.keptAddresses(),
     members: membersOf(source),
+    ...levelFrom(source),
     network: source.network(),
     disk: { readOnly, corruptRecords: corrupt, refusedRecords: engine?.scrub().refused ?? 0, freeBytes },
     lowPeerDisks: engine?.condition().lowPeerDisks ?? [],

@@ -1,11 +1,12 @@
 /** The status of this member, with or without a team. */
-import { DEFAULT_CONFIG, DEFAULT_SETTINGS, totalHintBytes } from '../../p2p/index.ts';
+import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isActive, totalHintBytes } from '../../p2p/index.ts';
 import type { StoreCounts } from '../../p2p/index.ts';
 import { conflictsShown } from '../records/conflicts-shown.ts';
 import type { Engine } from '../engine/engine.ts';
 import { toIso } from '../engine/outcomes.ts';
 import type { EngineHost } from '../engine/call.ts';
 import type { Files } from '../files/files.ts';
+import type { TeamLevel } from '../team/level.ts';
 import { english, type Text } from '../shared/phrases.ts';
 import { closingOf } from './closing.ts';
 import type {
@@ -20,7 +21,7 @@ import type {
 import { t } from '../shared/messages/errors.ts';
 
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
-  readonly session: { readonly files: Files };
+  readonly session: { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
   readonly setAside: { readonly all: readonly SetAsideStore[] };
   /** The multiaddrs that peers can dial; empty without a team. */
   listen(): readonly string[];
@@ -51,6 +52,7 @@ export function statusFrom(source: StatusSource): Status {
     access: source.access(),
     team: source.team() ?? null,
     membership: source.membership() ?? null,
+    ...levelFrom(source),
     counts: {
       keys: counts.keys,
       partitions: overview.partitionsOwned,
@@ -76,6 +78,10 @@ export function statusFrom(source: StatusSource): Status {
     warningPhrases: warnings,
     ...setAsideFrom(source),
   };
+}
+
+export function levelFrom(source: StatusSource): Pick<Status, 'level'> {
+  return isActive(source.engine()?.standing().status) ? { level: source.session.level.info() } : {};
 }
 
 function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAside'> {

@@ -9,7 +9,9 @@
  * that imports an older release's backup.
  */
 import { DEFAULT_SETTINGS, isActive, LEVEL, LEVEL_BUCKETS, type MemberId } from '../../p2p/index.ts';
+import type { LevelInfo } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
+import { toIso } from '../engine/outcomes.ts';
 
 export interface LevelInit {
   readonly engine: Pick<Engine, 'execute' | 'bucketsWithSettings' | 'members'>;
@@ -23,12 +25,15 @@ export interface LevelInit {
 const RETRY_MS = 10_000;
 /** How long an admitted device counts as a member before its record arrives. */
 const ARRIVAL_MS = 60_000;
+/** How long the status reports a refused device. */
+const REFUSAL_SHOWN_MS = 15 * 60_000;
 
 export class TeamLevel {
   readonly #init: LevelInit;
   readonly #own: number;
   /** Older devices that this member has admitted, and when. */
   readonly #admitted = new Map<MemberId, number>();
+  #refused: { readonly joiner: MemberId; readonly wallMs: number } | undefined;
   #raising: Promise<boolean> | undefined;
   #isReached = false;
   #retry: NodeJS.Timeout | undefined;
@@ -84,10 +89,30 @@ export class TeamLevel {
    * now on, before its record arrives.
    */
   admits(joiner: MemberId, level: number): boolean {
-    if (level >= this.#own) return level >= this.current();
-    if (level < this.current() || this.#raising !== undefined) return false;
-    this.#admitted.set(joiner, performance.now());
+    if (level < Math.max(this.current(), this.#raising === undefined ? 0 : this.#own)) {
+      this.#refused = { joiner, wallMs: Date.now() };
+      return false;
+    }
+    if (this.#refused?.joiner === joiner) this.#refused = undefined;
+    if (level < this.#own) this.#admitted.set(joiner, performance.now());
     return true;
+  }
+
+  info(): LevelInfo {
+    const behind = new Set(this.behind());
+    const refusedMs = this.#refused?.wallMs ?? Number.NEGATIVE_INFINITY;
+    return {
+      current: this.current(),
+      understood: this.#own,
+      behind: this.#init.engine
+        .members()
+        // The record of a device that is joining arrives a moment before its marker.
+        .filter(
+          ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
+        )
+        .map(({ record }) => ({ memberId: record.member, name: record.name })),
+      refusedAt: Date.now() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
+    };
   }
 
   #awaitsOlderDevice(): boolean {

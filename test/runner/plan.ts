@@ -75,6 +75,10 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     ],
   },
   {
+    reason: 'the code of an earlier release, which needs the git history',
+    files: ['test/cluster/released-member.test.ts'],
+  },
+  {
     reason: 'unusual networks, load and rare administration',
     files: [
       'test/cluster/address-kinds.test.ts',

@@ -76,6 +76,22 @@ export default {
     otherRelease: 'Nicht alle Geräte haben dieselbe Version',
     otherReleaseSeen: '{ $name } hat { $release }, dieses Gerät { $own }.',
     otherReleaseTodo: 'Sie arbeiten trotzdem zusammen. Aktualisieren Sie die älteren bei Gelegenheit.',
+    updateNeeded: `{ $count ->
+      [one] { $names } braucht ein Update
+     *[other] { $names } brauchen ein Update
+    }`,
+    updateAwaitedSeen:
+      'Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.',
+    tooOldSeen: `{ $count ->
+      [one] Das Team nutzt ein neueres Format für große Dateien, das dieses Gerät weder öffnen noch sichern kann.
+     *[other] Das Team nutzt ein neueres Format für große Dateien, das diese Geräte weder öffnen noch sichern können.
+    }`,
+    updateNeededTodo:
+      'Installieren Sie dort Ringleaf { $release }, und lassen Sie es einmal verbinden. Entfernen Sie ein Gerät, das es nicht mehr gibt.',
+    joinerTooOld: 'Ein Gerät konnte nicht beitreten',
+    joinerTooOldSeen: 'Sein Ringleaf ist zu alt für dieses Team.',
+    joinerTooOldTodo:
+      'Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut. Die Einladung ist nicht verbraucht.',
 
     firstSync: 'Der erste Abgleich läuft',
     leaving: 'Dieses Gerät verlässt das Team und übergibt seine Daten',

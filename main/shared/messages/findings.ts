@@ -76,6 +76,20 @@ export const t = translator('findings', {
   otherRelease: 'Not all devices run the same release',
   otherReleaseSeen: '{ $name } runs { $release }, this device { $own }.',
   otherReleaseTodo: 'They work together. Bring the older ones up to date when it suits.',
+  updateNeeded: `{ $count ->
+    [one] { $names } needs an update
+   *[other] { $names } need an update
+  }`,
+  updateAwaitedSeen: 'Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.',
+  tooOldSeen: `{ $count ->
+    [one] The team uses a newer format for large files, which that device cannot open or back up.
+   *[other] The team uses a newer format for large files, which those devices cannot open or back up.
+  }`,
+  updateNeededTodo:
+    'Install Ringleaf { $release } there, and let it connect once. Remove a device that is gone for good.',
+  joinerTooOld: 'A device could not join',
+  joinerTooOldSeen: 'Its Ringleaf is too old for this team.',
+  joinerTooOldTodo: 'Install Ringleaf { $release } there and try again. The invite is not used up.',
 
   firstSync: 'The first sync is under way',
   leaving: 'This device is leaving: it hands over what it keeps',

@@ -27,6 +27,9 @@
       {#if invite.madeAt !== null}<p class="quiet">
           <TimeMessage parts={t.rich('invitationMade')} at={invite.madeAt} />
         </p>{/if}
+      {#if invite.tooOldAt !== undefined}<p class="quiet">
+          <TimeMessage parts={t.rich('invitationTooOld')} at={invite.tooOldAt} />
+        </p>{/if}
     </div>
     <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}

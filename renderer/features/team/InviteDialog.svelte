@@ -64,6 +64,9 @@
         <p class="fine" data-testid="invite-expiry">
           <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
         </p>
+        {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
+          <p class="fine" data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</p>
+        {/if}
       {:else}
         <p class="came" data-testid="invite-used">
           <UserCheck size={16} aria-hidden="true" /><span>

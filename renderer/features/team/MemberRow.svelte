@@ -13,10 +13,12 @@
 
   interface Props {
     member: MemberInfo;
+    /** Whether the member's release is below the level of this one. */
+    isBehind: boolean;
     /** `undefined` if this device cannot remove members. */
     onRemove: (() => void) | undefined;
   }
-  let { member, onRemove }: Props = $props();
+  let { member, isBehind, onRemove }: Props = $props();
 
   const writer = $derived(writerAt(member));
   const parts = $derived(writerParts(writer));
@@ -32,6 +34,7 @@
       {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
       {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
+      {#if isBehind}<Badge tone="warn" data-testid="needs-update">{t('needsUpdate')}</Badge>{/if}
     </h2>
     {#if member.self && member.person === null}<p class="nobody">
         <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>

@@ -13,6 +13,7 @@
   import DepartureDialog from './DepartureDialog.svelte';
   import FormerMembers from './FormerMembers.svelte';
   import LetInPanel from './PairingPanel.svelte';
+  import LevelNotices from './LevelNotices.svelte';
   import MemberRow from './MemberRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
@@ -94,6 +95,7 @@
     </div>
   </header>
   {#if !isOut}<LetInPanel />{/if}
+  <LevelNotices />
   {#if app.members.length === 0}
     <Unanswered
       waiting={t('membersLoading')}
@@ -105,6 +107,7 @@
   <ul aria-label={t('members')}>
     {#each members as member (member.memberId)}<MemberRow
         {member}
+        isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
         onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })}
       />{/each}
   </ul>

@@ -158,6 +158,20 @@ export default {
       [one] 1 von { $total } Geräten hat ein neueres Ringleaf
      *[other] { $count } von { $total } Geräten haben ein neueres Ringleaf
     }`,
+    needsUpdate: 'Braucht ein Update',
+    updateAwaited: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
+     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
+    }`,
+    devicesTooOld: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release }. Bis zum Update kann es die neueren großen Dateien des Teams weder öffnen noch sichern.
+     *[other] { $count } Geräte brauchen Ringleaf { $release }. Bis zum Update können sie die neueren großen Dateien des Teams weder öffnen noch sichern.
+    }`,
+    joinerTooOld:
+      'Ein Gerät konnte nicht beitreten, weil sein Ringleaf zu alt für dieses Team ist. Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut.',
+    inviteNeedsRelease:
+      'Das andere Gerät sollte Ringleaf { $release } haben. Zu alte Versionen können diesem Team nicht beitreten.',
+    invitationTooOld: 'Gerät abgewiesen, weil sein Ringleaf zu alt ist: <time/>',
     formerMembers: 'Nicht mehr im Team',
     formerLeft: 'ausgetreten',
     formerRemoved: 'entfernt',

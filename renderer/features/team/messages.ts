@@ -155,6 +155,20 @@ export const t = translator('team', {
     [one] 1 of { $total } devices runs a newer Ringleaf
    *[other] { $count } of { $total } devices run a newer Ringleaf
   }`,
+  needsUpdate: 'Needs an update',
+  updateAwaited: `{ $count ->
+    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.
+   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.
+  }`,
+  devicesTooOld: `{ $count ->
+    [one] One device needs Ringleaf { $release }. Until it is updated, it cannot open or back up the team’s newer large files.
+   *[other] { $count } devices need Ringleaf { $release }. Until they are updated, they cannot open or back up the team’s newer large files.
+  }`,
+  joinerTooOld:
+    'A device could not join, because its Ringleaf is too old for this team. Install Ringleaf { $release } there and try again.',
+  inviteNeedsRelease:
+    'The other device should run Ringleaf { $release }. Versions that are too old cannot join this team.',
+  invitationTooOld: 'Refused a device <time/>: its Ringleaf is too old',
   formerMembers: 'No longer in the team',
   formerLeft: 'left',
   formerRemoved: 'removed',

@@ -570,6 +570,7 @@ test('CL-176 admit lets a device in after a yes, then stops pairing', async () =
       said(false),
       'GET /v1/door',
       said(true),
+      'GET /v1/status',
       'DELETE /v1/door',
     ]);
     assert.equal((await run(dir, 'admit')).code, 4, 'nobody is there to compare');

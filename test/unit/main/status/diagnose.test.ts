@@ -333,6 +333,31 @@ const CASES: readonly Case[] = [
     layer: 'release',
     says: /BEN runs 0\.2\.0, this device 0\.1\.0/,
   },
+  {
+    facts: changed({
+      level: { current: 0, understood: 1, behind: [{ memberId: 'ben', name: 'BEN' }], refusedAt: null },
+    }),
+    id: 'update-awaited',
+    severity: 'note',
+    layer: 'release',
+    says: /Trash cannot be emptied/,
+  },
+  {
+    facts: changed({
+      level: { current: 1, understood: 1, behind: [{ memberId: 'ben', name: 'BEN' }], refusedAt: null },
+    }),
+    id: 'too-old',
+    severity: 'warning',
+    layer: 'release',
+    says: /cannot open/,
+  },
+  {
+    facts: changed({ level: { current: 1, understood: 1, behind: [], refusedAt: '2026-01-01T00:00:00.000Z' } }),
+    id: 'joiner-too-old',
+    severity: 'note',
+    layer: 'release',
+    says: /too old for this team/,
+  },
 ];
 
 test('DR-1 each finding has facts, layer, evidence and advice', () => {

@@ -1,0 +1,31 @@
+<script lang="ts">
+  /** Names the devices that need an update, and reports a device that was too old to join. */
+  import Banner from '../../ui/Banner.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { t } from './messages.ts';
+
+  const app = getApp();
+  const level = $derived(app.status?.level);
+  const release = $derived(app.status?.version ?? '');
+</script>
+
+{#if level !== undefined && level.refusedAt !== null}
+  <div><Banner tone="warn" testid="joiner-too-old">{t('joinerTooOld', { release })}</Banner></div>
+{/if}
+{#if level !== undefined && level.behind.length > 0}
+  {@const isRaised = level.current >= level.understood}
+  <div>
+    <Banner tone={isRaised ? 'warn' : 'info'} testid="update-needed">
+      {t(isRaised ? 'devicesTooOld' : 'updateAwaited', { count: level.behind.length, release })}
+    </Banner>
+  </div>
+{/if}
+
+<style>
+  div {
+    max-width: 60rem;
+    margin-top: var(--space-3);
+    border-radius: var(--radius-l);
+    overflow: hidden;
+  }
+</style>

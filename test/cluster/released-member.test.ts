@@ -1,0 +1,160 @@
+/** Runs the real code of release 8983cfe2 in one team with this one. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { after, afterEach, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import type { DoctorReport } from '../../main/contract/doctor-report.ts';
+import type { LevelInfo } from '../../main/contract/index.ts';
+import { provideRelease } from '../provide/release.ts';
+import {
+  LAUNCHER,
+  removeDir,
+  samePlace,
+  soon,
+  startMember,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from './member-harness.ts';
+import { allSeeAll, answered, writeToAll } from './team-steps.ts';
+
+const COLLECTING = fileURLToPath(new URL('released-collector.ts', import.meta.url));
+const FOUNDING = ['--create-team', 'Test', '--partitions', '16'];
+const FILES = '/v1/buckets/films/keys';
+const BYTES = randomBytes(3_000_000);
+
+let dir: string;
+let released: string;
+let running: RunningMember[] = [];
+before(async () => {
+  dir = await temporaryDir();
+  released = join(await provideRelease('8983cfe2'), 'main/ringleaf.js');
+});
+afterEach(async () => {
+  await Promise.all(running.map((member) => member.kill()));
+  running = [];
+});
+after(() => removeDir(dir));
+
+async function start(name: string, args: readonly string[], launcher = LAUNCHER): Promise<RunningMember> {
+  const member = await startMember(join(dir, name), name, args, launcher);
+  running.push(member);
+  return member;
+}
+
+const inviteOf = async (member: RunningMember): Promise<string> =>
+  (await member.ask('POST', '/v1/invites')).json().invite;
+const levelAt = async (member: RunningMember): Promise<LevelInfo> =>
+  (await member.ask('GET', '/v1/status')).json().level;
+const behindAt = async (member: RunningMember): Promise<string[]> =>
+  (await levelAt(member)).behind.map(({ name }) => name);
+
+async function findingsAt(member: RunningMember): Promise<readonly string[]> {
+  const { findings }: DoctorReport = (await member.ask('GET', '/v1/doctor')).json();
+  return findings.filter(({ layer }) => layer === 'release').map(({ id }) => id);
+}
+
+async function assertOpens(member: RunningMember, key: string, query = ''): Promise<void> {
+  const read = await answered(() => member.ask('GET', `${FILES}/${key}${query}`));
+  assert.ok(read.bytes.equals(BYTES), `${key}: ${read.status}, ${read.bytes.length} bytes`);
+}
+
+/** The first segments of the keys of all parts: `part` in format 1, `chunk` in format 2. */
+async function partFamilies(member: RunningMember): Promise<readonly string[]> {
+  const { text } = await answered(() => member.ask('GET', '/v1/export'));
+  assert.doesNotMatch(text, /ringleaf-level/);
+  return [...new Set([...text.matchAll(/file-parts","key":"(\w+)\//g)].map(([, family = '']) => family))].toSorted();
+}
+
+test('MB-170 MB-174 a mixed team writes files that both releases open, until the older member is updated', async () => {
+  const ada = await start('ada', FOUNDING);
+  const old = await start('old', ['--join', await inviteOf(ada)], released);
+  await allSeeAll([ada, old]);
+  await writeToAll(ada, `${FILES}/by-ada`, { body: BYTES });
+  await writeToAll(old, `${FILES}/by-old`, { body: BYTES });
+  await assertOpens(old, 'by-ada');
+  await assertOpens(ada, 'by-old');
+  assert.deepEqual(await partFamilies(ada), ['part']);
+  assert.deepEqual([await behindAt(ada), await findingsAt(ada)], [['old'], ['update-awaited']]);
+  for (const member of [ada, old]) assert.deepEqual((await member.ask('GET', '/v1/buckets')).json().buckets, ['films']);
+
+  await old.stop();
+  const updated = await start('old', samePlace(old));
+  await soon(async () => assert.deepEqual(await behindAt(ada), []));
+  await allSeeAll([ada, updated]);
+  assert.equal((await levelAt(ada)).current, 0);
+  await writeToAll(ada, `${FILES}/later`, { body: BYTES });
+  assert.deepEqual(await partFamilies(ada), ['chunk', 'part']);
+  for (const key of ['by-ada', 'by-old', 'later']) await assertOpens(updated, key);
+
+  await soon(async () => assert.equal((await levelAt(updated)).current, 1));
+  await Promise.all([ada.stop(), updated.stop()]);
+  assert.equal((await levelAt(await start('old', []))).current, 1);
+});
+
+test('MB-172 an older release cannot join once the level is raised, and joins by the same invite when updated', async () => {
+  const ben = await start('ben', FOUNDING);
+  const earlier = await inviteOf(ben);
+  await writeToAll(ben, `${FILES}/first`, { body: BYTES });
+  const guest = await start('guest', [], released);
+  const joinBy = async (member: RunningMember, invite: string): Promise<string> =>
+    (await member.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).text;
+  assert.match(await joinBy(guest, await inviteOf(ben)), /made by another version of Ringleaf/);
+  assert.match(await joinBy(guest, earlier), /INVITE_REFUSED/);
+  const [, refusing] = (await ben.ask('GET', '/v1/invites')).json();
+  assert.deepEqual([refusing.used, typeof refusing.tooOldAt], [null, 'string']);
+  assert.deepEqual(await findingsAt(ben), ['joiner-too-old']);
+
+  await guest.stop();
+  const updated = await start('guest', ['--join', earlier]);
+  await allSeeAll([ben, updated]);
+  assert.deepEqual(await findingsAt(ben), []);
+  await assertOpens(updated, 'first');
+});
+
+test('MB-171 FI-80 an older member that was admitted apart keeps files cut by content intact', async () => {
+  let cy = await start('cy', FOUNDING);
+  let dan = await start('dan', ['--join', await inviteOf(cy)]);
+  await allSeeAll([cy, dan]);
+  await dan.stop();
+  assert.equal((await cy.ask('PUT', `${FILES}/fetched?w=any`, { body: BYTES })).status, 200);
+  assert.equal((await levelAt(cy)).current, 1);
+  await cy.stop();
+  dan = await start('dan', samePlace(dan));
+  let apart = await start('apart', ['--join', await inviteOf(dan)], released);
+  cy = await start('cy', samePlace(cy));
+  await allSeeAll([cy, dan, apart]);
+  await soon(async () => assert.deepEqual([await behindAt(dan), await findingsAt(dan)], [['apart'], ['too-old']]));
+
+  // An abandoned upload in format 1 shows that the released collector does delete parts.
+  const upload = { 'idempotency-key': 'abandoned' };
+  const received = async (): Promise<number> =>
+    (await answered(() => apart.ask('GET', `${FILES}/abandoned/upload`, { headers: upload }))).json().received;
+  await apart.ask('PUT', `${FILES}/abandoned`, {
+    body: BYTES.subarray(0, 2_000_000),
+    headers: {
+      ...upload,
+      'content-range': `bytes 0-${BYTES.length - 1}/${BYTES.length}`,
+      'transfer-encoding': 'chunked',
+    },
+  });
+  assert.ok((await received()) > 0);
+  await apart.stop();
+  assert.equal((await answered(() => cy.ask('PUT', `${FILES}/repaired`, { body: BYTES }))).status, 200);
+  apart = await start('apart', samePlace(apart), COLLECTING);
+  await allSeeAll([cy, dan, apart]);
+  await until('the older member agrees with the others', async () => {
+    const { differing, leftOut } = (await apart.ask('POST', '/v1/repair')).json();
+    return differing === 0 && leftOut === undefined;
+  });
+  await until('the abandoned upload is collected', async () => (await received()) === 0);
+  const sweeps = (): number => apart.log().split('swept\n').length;
+  const sweepsBefore = sweeps();
+  await until('the collector has swept three more times', () => Promise.resolve(sweeps() >= sweepsBefore + 3));
+  for (const key of ['fetched', 'repaired']) await assertOpens(dan, key);
+
+  await Promise.all([cy.stop(), dan.stop(), apart.stop()]);
+  const alone = await start('apart', []);
+  for (const key of ['fetched', 'repaired']) await assertOpens(alone, key, '?r=1');
+});
