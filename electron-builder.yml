@@ -10,8 +10,8 @@ asar: true
 extraMetadata: { main: dist/main/index.js }
 # This AppImage runtime does not need FUSE 2, which current distributions lack.
 toolsets: { appimage: '1.0.3' }
-# All packages are bundled except LevelDB and SQLite, which have binaries. SQLite's WebAssembly is portable. Each
-# platform below adds its own LevelDB binary, because `${platform}` would expand to the build machine's. It does so with
+# All packages are bundled except LevelDB, libsodium and SQLite, which have binaries. SQLite's WebAssembly is portable.
+# Each platform below adds its own binaries, because `${platform}` would expand to the build machine's. It does so with
 # `filter`, the only form that applies to node_modules.
 files:
   - dist/main/*.{js,cjs}
@@ -23,6 +23,7 @@ files:
   - '!node_modules/**'
   - 'node_modules/{classic-level,abstract-level,level-supports,level-transcoder,maybe-combine-errors,module-error,node-gyp-build}/{package.json,LICENSE*,*.js,lib/*.js}'
   - 'node_modules/node-sqlite3-wasm/{package.json,LICENSE*,dist/*}'
+  - 'node_modules/sodium-native/{package.json,LICENSE*}'
   - '!node_modules/node-gyp-build/{bin,build-test,optional}.js'
 asarUnpack: ['**/*.node']
 protocols: { name: Ringleaf invite, schemes: [ringleaf] }
@@ -43,7 +44,16 @@ linux:
     - { from: LICENSE, to: LICENSE.ringleaf.txt }
     - { from: dist/main/THIRD-PARTY.txt, to: THIRD-PARTY.txt }
     - { from: dist/renderer/THIRD-PARTY.txt, to: THIRD-PARTY-window.txt }
-  files: [{ filter: ['node_modules/classic-level/prebuilds/linux-${arch}/classic-level?(.armv8).node'] }]
+  files:
+    [
+      {
+        filter:
+          [
+            'node_modules/classic-level/prebuilds/linux-${arch}/classic-level?(.armv8).node',
+            'node_modules/sodium-native/prebuilds/linux-${arch}/*.node',
+          ],
+      },
+    ]
   executableName: ringleaf
   category: Office
   icon: build/icons
@@ -51,7 +61,7 @@ linux:
 win:
   target: [nsis]
   extraFiles: *licences
-  files: [{ filter: ['node_modules/classic-level/prebuilds/win32-${arch}/*.node'] }]
+  files: [{ filter: ['node_modules/{classic-level,sodium-native}/prebuilds/win32-${arch}/*.node'] }]
   executableName: Ringleaf
   icon: build/icon.png
 nsis:
@@ -64,7 +74,16 @@ mac:
   target: [dmg]
   # codesign rejects plain files directly in Contents/, where extraFiles would go.
   extraResources: *licences
-  files: [{ filter: ['node_modules/classic-level/prebuilds/darwin-*/*.node'] }]
+  files:
+    [
+      {
+        filter:
+          [
+            'node_modules/classic-level/prebuilds/darwin-*/*.node',
+            'node_modules/sodium-native/prebuilds/darwin-${arch}/*.node',
+          ],
+      },
+    ]
   category: public.app-category.productivity
   icon: build/icon.png
   hardenedRuntime: true

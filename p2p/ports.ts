@@ -80,12 +80,15 @@ export type PeerEvent =
   /** The member refuses us because it has seen two instances of us. */
   | { readonly kind: 'refused-as-copy'; readonly member: MemberId };
 
+/** A frame, or its consecutive pieces. The sender must not change the bytes afterwards. */
+export type OutgoingFrame = Uint8Array | readonly Uint8Array[];
+
 /**
  * Best-effort delivery of frames between admitted members. Replies are ordinary messages, and loss is detected only by
  * timeout. A frame arrives whole and at most once. Frames on one lane stay in order for the lifetime of the connection.
  */
 export interface Transport {
-  send(to: MemberId, lane: Lane, frame: Uint8Array): void;
+  send(to: MemberId, lane: Lane, frame: OutgoingFrame): void;
   /** Sends to every reachable member by gossipsub. Lossy and unordered, so correctness must not depend on it. */
   broadcast(frame: Uint8Array): void;
   /** Asynchronously closes the member's connections, so that a new one is dialled. */

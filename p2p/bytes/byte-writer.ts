@@ -77,7 +77,8 @@ export class ByteWriter {
    */
   use<T>(read: (written: Uint8Array) => T): T {
     const result = read(this.#buffer.subarray(0, this.#length));
-    if (spare.length < SPARE_MAX && this.#buffer.length <= SPARE_BYTES_MAX) spare.push(this.#buffer);
+    const isReusable = this.#buffer !== NONE && this.#buffer.length <= SPARE_BYTES_MAX;
+    if (isReusable && spare.length < SPARE_MAX) spare.push(this.#buffer);
     this.#buffer = NONE;
     this.#length = 0;
     return result;

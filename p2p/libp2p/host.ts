@@ -219,9 +219,9 @@ interface TransportParts {
 function transportOf({ links, dialler, log, handlers }: TransportParts, broadcast: Transport['broadcast']): Transport {
   return {
     send: (to, lane, frame) => {
-      if (frame.byteLength > FRAME_BYTES) {
-        log.warn({ to, lane, bytes: frame.byteLength }, 'A frame is too large and was dropped.');
-      } else links.send(to, lane, frame);
+      const bytes = frame instanceof Uint8Array ? frame.length : frame.reduce((sum, { length }) => sum + length, 0);
+      if (bytes > FRAME_BYTES) log.warn({ to, lane, bytes }, 'A frame is too large and was dropped.');
+      else links.send(to, lane, frame);
     },
     broadcast,
     drop: (member) => {

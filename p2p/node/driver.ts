@@ -18,7 +18,7 @@ import type { DamageCounts } from '../repair/corruption-repair.ts';
 import type { HintQuotaSnapshot } from '../replica/hint-quota.ts';
 import type { CollectionSnapshot } from '../tombstones/tombstone-collector.ts';
 import type { BucketName, BucketSettings, MemberId, MemberRecord, Team, WritesOfActor } from '../types.ts';
-import { decodeMessage, encodeMessage } from '../wire/codec.ts';
+import { decodeMessage, encodeInPieces, encodeMessage } from '../wire/codec.ts';
 import type { Message } from '../wire/message.ts';
 import type { WritesSnapshot } from '../writes/confirmations.ts';
 import { Node, REMEMBERED_ROWS } from './node.ts';
@@ -379,9 +379,11 @@ export class Driver {
   #performNetwork(effect: Extract<Effect, { readonly kind: 'send' | 'broadcast' | 'drop' | 'introduce' }>): void {
     switch (effect.kind) {
       case 'send':
-        return this.#encoded(effect.message, (frame) => this.#transport?.send(effect.to, effect.lane, frame));
+        return this.#encoded(effect.message, encodeInPieces, (frame) =>
+          this.#transport?.send(effect.to, effect.lane, frame),
+        );
       case 'broadcast':
-        return this.#encoded(effect.message, (frame) => this.#transport?.broadcast(frame));
+        return this.#encoded(effect.message, encodeMessage, (frame) => this.#transport?.broadcast(frame));
       case 'drop':
         return this.#transport?.drop(effect.member);
       case 'introduce':
@@ -391,10 +393,10 @@ export class Driver {
   }
 
   /** A message that exceeds the wire limits is traced and dropped, which is better than crashing the member. */
-  #encoded(message: Message, send: (frame: Uint8Array) => void): void {
-    let frame: Uint8Array;
+  #encoded<Frame>(message: Message, encode: (message: Message) => Frame, send: (frame: Frame) => void): void {
+    let frame: Frame;
     try {
-      frame = encodeMessage(message);
+      frame = encode(message);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       this.#init.trace?.({

@@ -5,6 +5,7 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { invariant } from '../bytes/invariant.ts';
+import { PieceWriter } from '../bytes/piece-writer.ts';
 import type { Message, MessageKind } from './message.ts';
 import { messages } from './message.ts';
 import type { Schema } from './schema.ts';
@@ -15,9 +16,17 @@ const KINDS = new Map(Object.entries(messages).map(([kind, { number }]) => [numb
 invariant(KINDS.size === Object.keys(messages).length, 'two kinds of message have one number');
 
 export function encodeMessage(message: Message): Uint8Array {
-  const writer = new ByteWriter().u8(WIRE_VERSION).u8(messages[message.kind].number);
-  schemaOf(message.kind).write(writer, message);
-  return writer.finish();
+  return write(new ByteWriter(), message).finish();
+}
+
+/** Returns the bytes of `encodeMessage`, without copying the message's large values. */
+export function encodeInPieces(message: Message): Uint8Array | readonly Uint8Array[] {
+  return write(new PieceWriter(), message).finishPieces();
+}
+
+function write<Writer extends ByteWriter>(writer: Writer, message: Message): Writer {
+  schemaOf(message.kind).write(writer.u8(WIRE_VERSION).u8(messages[message.kind].number), message);
+  return writer;
 }
 
 /** @throws MalformedError for anything but a whole message of a known version and kind. */

@@ -1,6 +1,7 @@
 /** Tests the app as packaged by electron-builder: its contents, fuses and first run. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -12,7 +13,7 @@ import { promisify } from 'node:util';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { ask, soon } from '../cluster/member-harness.ts';
+import { ask, soon, startMember } from '../cluster/member-harness.ts';
 import { provideElectron } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
@@ -20,12 +21,13 @@ import { screenshot, writeNote } from './story.ts';
 
 const run = promisify(execFile);
 const PACK_TIMEOUT_MS = 600_000;
+const FILE_BYTES = 24 * 1024 * 1024;
 const WAIT_MS = PATIENCE_MS;
 /** Each fuse is stored as one ASCII digit in the executable. */
 const DISABLE = 0x30;
 const ENABLE = 0x31;
 
-/** classic-level with its runtime dependencies, and SQLite. Everything else is bundled into `dist/main`. */
+/** classic-level with its runtime dependencies, SQLite and libsodium. Everything else is bundled into `dist/main`. */
 const PACKAGES = [
   'abstract-level',
   'classic-level',
@@ -35,8 +37,10 @@ const PACKAGES = [
   'module-error',
   'node-gyp-build',
   'node-sqlite3-wasm',
+  'sodium-native',
 ];
 const PREBUILD = '/node_modules/classic-level/prebuilds/linux-x64/classic-level.node';
+const CIPHER = '/node_modules/sodium-native/prebuilds/linux-x64/sodium-native.node';
 
 describe('the packed app', { concurrency: false }, () => {
   let outDir: string;
@@ -80,7 +84,7 @@ describe('the packed app', { concurrency: false }, () => {
     );
     assert.deepEqual(
       files.filter((file) => file.endsWith('.node')),
-      [PREBUILD],
+      [PREBUILD, CIPHER],
     );
     assert.deepEqual(
       files.filter((file) => /\.(ts|map|cc|h|gyp|md|svelte)$|\/test\//.test(file) && !file.endsWith('/LICENSE.md')),
@@ -100,7 +104,7 @@ describe('the packed app', { concurrency: false }, () => {
     for (const name of ['svelte', 'bits-ui', '@codemirror/view', '@lucide/svelte', 'virtua'])
       assert.match(window, new RegExp(`^${name} \\d`, 'm'), name);
     const asar = join(appDir, 'resources/app.asar');
-    for (const name of ['classic-level', 'abstract-level', 'node-sqlite3-wasm']) {
+    for (const name of ['classic-level', 'abstract-level', 'node-sqlite3-wasm', 'sodium-native']) {
       assert.ok(
         listPackage(asar, { isPack: false }).some((file) => file.startsWith(`/node_modules/${name}/LICENSE`)),
         name,
@@ -135,6 +139,15 @@ describe('the packed app', { concurrency: false }, () => {
       await findNote(desktop);
       await copyInvite(desktop);
       await switchNames(desktop);
+    });
+  });
+
+  test('DM-150 loads the native cipher, and exchanges files with a member on Node', async () => {
+    await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
+      await makeTeam(desktop);
+      await exchangeFiles(desktop, join(outDir, 'teammate'));
+      const mapped = desktop.processes().map(({ pid }) => readFileSync(`/proc/${pid}/maps`, 'utf8'));
+      assert.ok(mapped.some((files) => files.includes(CIPHER)));
     });
   });
 
@@ -229,6 +242,23 @@ async function findNote({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.getByTestId('palette-line').filter({ hasText: 'Written in the window' }).waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('palette').waitFor({ state: 'hidden' });
+}
+
+/** Sends a file in each direction. A team of two acknowledges it only when both members have it. */
+async function exchangeFiles({ dataDir }: DesktopUnderTest, teammateDir: string): Promise<void> {
+  const sockets = [dataDir, teammateDir].map((folder) => join(folder, 'ringleaf.sock'));
+  const { invite } = (await ask(join(dataDir, 'ringleaf.sock'), 'POST', '/v1/invites')).json();
+  const teammate = await startMember(teammateDir, 'teammate', ['--join', invite]);
+  try {
+    for (const [index, socket] of sockets.entries()) {
+      const [path, body] = [`/v1/buckets/files/keys/film-${index}`, randomBytes(FILE_BYTES)];
+      const headers = { 'idempotency-key': `film-${index}` };
+      await soon(async () => assert.equal((await ask(socket, 'PUT', `${path}?w=2`, { body, headers })).status, 200));
+      for (const reader of sockets) assert.ok((await ask(reader, 'GET', path)).bytes.equals(body));
+    }
+  } finally {
+    await teammate.stop();
+  }
 }
 
 function debIn(folder: string): string {

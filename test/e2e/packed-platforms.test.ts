@@ -35,7 +35,7 @@ after(() => rmSync(folder, { recursive: true }));
 
 for (const { platform, arch, program, binary } of TARGETS) {
   const name = `${platform.nodeName}-${Arch[arch]}`;
-  test(`DM-145 the ${name} package contains that platform’s database binary`, async () => {
+  test(`DM-145 the ${name} package contains that platform’s binaries`, async () => {
     const electronDist = join(folder, name, 'electron');
     mkdirSync(dirname(join(electronDist, program)), { recursive: true });
     writeFileSync(join(electronDist, program), 'no program');
@@ -52,6 +52,9 @@ for (const { platform, arch, program, binary } of TARGETS) {
       readdirSync(output, { recursive: true, encoding: 'utf8' }).find((file) => file.endsWith('app.asar')) ??
       assert.fail(`nothing was packed: ${failure}`);
     const natives = listPackage(join(output, archive), { isPack: false }).filter((file) => file.endsWith('.node'));
-    assert.deepEqual(natives, [`${PREBUILDS}/${binary}`]);
+    assert.deepEqual(natives, [
+      `${PREBUILDS}/${binary}`,
+      `/node_modules/sodium-native/prebuilds/${name}/sodium-native.node`,
+    ]);
   });
 }

@@ -4,7 +4,7 @@
  * link to its member. A member's first link emits `connected`, and losing its last emits `disconnected`.
  */
 import type { Connection, Stream } from '@libp2p/interface';
-import type { Gate, Lane, PeerEvent } from '../../ports.ts';
+import type { Gate, Lane, OutgoingFrame, PeerEvent } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
 import { networkOf } from '../dialling/addresses.ts';
 import { BootNonces } from './boot-nonces.ts';
@@ -91,7 +91,7 @@ export class Links {
   }
 
   /** False when there is no link, or its lane is full. */
-  send(to: MemberId, lane: Lane, frame: Uint8Array): boolean {
+  send(to: MemberId, lane: Lane, frame: OutgoingFrame): boolean {
     return this.#byMember.get(to)?.[0]?.lanes[lane]?.writer.send(frame) ?? false;
   }
 

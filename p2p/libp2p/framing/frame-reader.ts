@@ -3,8 +3,8 @@
  *
  *     chunks  |len|pay|load|len|…   →   payload, payload, …
  *
- * A length over the limit throws before any payload is buffered. Memory grows with the bytes received, never with the
- * claimed length. A large frame that exceeds the shared budget is skipped: its bytes are counted but discarded.
+ * A length over the limit throws before any payload is buffered. Beyond a first buffer, memory grows with the bytes
+ * received, never with the claimed length. A large frame that exceeds the shared budget is skipped: its bytes are counted but discarded.
  */
 import { sharedCopy } from '../../bytes/shared-copy.ts';
 import { FRAME_BYTES } from '../../wire/limits.ts';
@@ -17,8 +17,8 @@ export const FRAME_HEADER_BYTES = 4;
  * chunk.
  */
 const COPY_MAX_BYTES = 16 * 1024;
-/** Initial buffer size for a fragmented frame. It doubles as bytes arrive. */
-const BUFFER_MIN_BYTES = 64 * 1024;
+/** The first buffer of a fragmented frame has room for a file part. It doubles as more bytes arrive. */
+const BUFFER_MIN_BYTES = 1024 * 1024;
 const NOTHING = new Uint8Array(0);
 
 export class FrameTooLargeError extends Error {
@@ -113,7 +113,10 @@ export class FrameReader {
       return;
     }
     if (filled > this.#buffer.byteLength) {
-      const grown = new Uint8Array(Math.min(needed, Math.max(2 * filled, BUFFER_MIN_BYTES)));
+      // The buffer need not be zeroed, because it is passed on only when every byte has been written.
+      const grown = new Uint8Array(
+        Buffer.allocUnsafeSlow(Math.min(needed, Math.max(2 * filled, BUFFER_MIN_BYTES))).buffer,
+      );
       grown.set(this.#buffer.subarray(0, this.#buffered));
       this.#buffer = grown;
     }

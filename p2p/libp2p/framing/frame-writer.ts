@@ -7,13 +7,14 @@
  */
 import type { Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
+import type { OutgoingFrame } from '../../ports.ts';
 import { FRAME_HEADER_BYTES, frameHeader } from './frame-reader.ts';
 import type { Release } from './large-frame-budget.ts';
 import { FLUSH_MAX_BYTES, LANE_QUEUE_MAX_BYTES, LANE_QUEUE_MAX_FRAMES, LARGE_FRAME_BYTES } from '../limits.ts';
 import { SendBudget } from './send-budget.ts';
 
 export class FrameWriter {
-  #queue: Uint8Array[] = [];
+  #queue: (Uint8Array | Uint8ArrayList)[] = [];
   /** Index of the first frame that has not been sent completely. */
   #head = 0;
   /** Payload bytes of that frame already sent, or `undefined` if its header has not been sent. */
@@ -53,7 +54,8 @@ export class FrameWriter {
   }
 
   /** Returns false if the frame was dropped because the queue is full or closed. */
-  send(payload: Uint8Array): boolean {
+  send(frame: OutgoingFrame): boolean {
+    const payload = frame instanceof Uint8Array ? frame : new Uint8ArrayList(...frame);
     const bytes = payload.byteLength + FRAME_HEADER_BYTES;
     if (this.#hasEnded || this.#queue.length - this.#head >= LANE_QUEUE_MAX_FRAMES || !this.#reserve(bytes)) {
       this.#droppedFrames += 1;
@@ -119,7 +121,7 @@ export class FrameWriter {
       if (this.#sent === undefined) batch.append(frameHeader(payload.byteLength));
       const from = this.#sent ?? 0;
       this.#sent = Math.min(payload.byteLength, from + Math.max(1, FLUSH_MAX_BYTES - batch.byteLength));
-      if (this.#sent > from) batch.append(payload.subarray(from, this.#sent));
+      if (this.#sent > from) batch.append(rangeOf(payload, from, this.#sent));
       if (this.#sent === payload.byteLength) this.#done(payload.byteLength + FRAME_HEADER_BYTES);
     }
     if (this.#head > this.#queue.length / 2) {
@@ -151,4 +153,9 @@ export class FrameWriter {
       }
     });
   }
+}
+
+/** Returns a view. The `subarray` of a list would copy. */
+function rangeOf(payload: Uint8Array | Uint8ArrayList, from: number, to: number): Uint8Array | Uint8ArrayList {
+  return payload instanceof Uint8Array ? payload.subarray(from, to) : payload.sublist(from, to);
 }

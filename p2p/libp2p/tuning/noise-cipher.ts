@@ -1,72 +1,64 @@
 /**
- * Noise's cipher on node:crypto, with low per-frame overhead. The key is converted to a KeyObject once per connection,
- * and a fragmented frame is joined first, so that it takes one OpenSSL call and one socket buffer. Noise's default is
- * used where node:crypto lacks ChaCha20-Poly1305 (Electron's BoringSSL).
+ * Noise's cipher on libsodium, which works in place and has little overhead per frame. Electron has no other native
+ * ChaCha20-Poly1305. Noise's default is used if the binary does not load.
+ *
+ * The binary is loaded directly, so that the desktop app ships one file and none of the package's loaders. Pinned:
+ * sodium-native 5.2.
  */
-import type { KeyObject } from 'node:crypto';
-import { createCipheriv, createDecipheriv, createSecretKey, getCiphers } from 'node:crypto';
+import { createRequire } from 'node:module';
 import type { ICryptoInterface } from '@libp2p/noise';
 import { defaultCrypto } from '@libp2p/noise/crypto';
 import { Uint8ArrayList } from 'uint8arraylist';
 
-const CIPHER = 'chacha20-poly1305';
-const TAG_BYTES = 16;
-/** Below this size, Noise's own WebAssembly implementation is faster. */
-const NODE_FROM_BYTES = 256;
+export const TAG_BYTES = 16;
+const PREBUILD = `sodium-native/prebuilds/${process.platform}-${process.arch}/sodium-native.node`;
 
-/** Below this size, concatenating is cheaper than a two-element list. */
-const JOINED_BYTES_MAX = 16 * 1024;
+/** The binary does not check lengths. @returns a negative number on failure. */
+type Aead = (output: Uint8Array, input: Uint8Array, ad: Uint8Array, nonce: Uint8Array, key: Uint8Array) => number;
 
-const keys = new WeakMap<Uint8Array, KeyObject>();
-
-export function noiseCipher(): ICryptoInterface {
-  if (!getCiphers().includes(CIPHER)) return defaultCrypto;
-  return { ...defaultCrypto, chaCha20Poly1305Encrypt: encrypt, chaCha20Poly1305Decrypt: decrypt };
+interface Sodium {
+  readonly crypto_aead_chacha20poly1305_ietf_encrypt: Aead;
+  readonly crypto_aead_chacha20poly1305_ietf_decrypt: Aead;
 }
 
-function encrypt(
-  plaintext: Uint8Array | Uint8ArrayList,
-  nonce: Uint8Array,
-  ad: Uint8Array,
-  key: Uint8Array,
-): Uint8Array | Uint8ArrayList {
-  if (plaintext.byteLength < NODE_FROM_BYTES) return defaultCrypto.chaCha20Poly1305Encrypt(plaintext, nonce, ad, key);
-  const text = plaintext.subarray();
-  const cipher = createCipheriv(CIPHER, keyOf(key), nonce, { authTagLength: TAG_BYTES });
-  cipher.setAAD(ad, { plaintextLength: text.byteLength });
-  const encrypted = cipher.update(text);
-  cipher.final();
-  const tag = cipher.getAuthTag();
-  // Leave large frames uncopied; the writer copies them once.
-  return text.byteLength < JOINED_BYTES_MAX
-    ? Buffer.concat([encrypted, tag], encrypted.byteLength + TAG_BYTES)
-    : new Uint8ArrayList(encrypted, tag);
+/** Plaintext that the cipher may overwrite. It is followed by room for the tag. */
+export class InPlace extends Uint8ArrayList {
+  readonly withTag: Uint8Array;
+
+  constructor(withTag: Uint8Array) {
+    super(withTag.subarray(0, -TAG_BYTES));
+    this.withTag = withTag;
+  }
 }
 
-/** @throws if authentication fails. */
-function decrypt(
-  ciphertext: Uint8Array | Uint8ArrayList,
-  nonce: Uint8Array,
-  ad: Uint8Array,
-  key: Uint8Array,
-  dst?: Uint8Array,
-): Uint8Array | Uint8ArrayList {
-  if (ciphertext.byteLength < NODE_FROM_BYTES)
-    return defaultCrypto.chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, dst);
-  const sealed = ciphertext.subarray();
-  const length = sealed.byteLength - TAG_BYTES;
-  const decipher = createDecipheriv(CIPHER, keyOf(key), nonce, { authTagLength: TAG_BYTES });
-  decipher.setAAD(ad, { plaintextLength: length });
-  decipher.setAuthTag(sealed.subarray(length));
-  const text = decipher.update(sealed.subarray(0, length));
-  decipher.final();
-  return text;
+export function noiseCipher(binary = PREBUILD): ICryptoInterface {
+  const sodium = load(binary);
+  if (sodium === undefined) return defaultCrypto;
+  return {
+    ...defaultCrypto,
+    chaCha20Poly1305Encrypt(plaintext, nonce, ad, key) {
+      const text = plaintext.subarray();
+      const sealed = plaintext instanceof InPlace ? plaintext.withTag : Buffer.allocUnsafe(text.length + TAG_BYTES);
+      if (sodium.crypto_aead_chacha20poly1305_ietf_encrypt(sealed, text, ad, nonce, key) < 0)
+        throw new Error('A frame of noise could not be encrypted.');
+      return sealed;
+    },
+    chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, into) {
+      const sealed = ciphertext.subarray();
+      const length = sealed.length - TAG_BYTES;
+      if (length < 0) throw new RangeError(`A frame of noise has ${sealed.length} bytes.`);
+      const text = into?.length === length ? into : Buffer.allocUnsafe(length);
+      if (sodium.crypto_aead_chacha20poly1305_ietf_decrypt(text, sealed, ad, nonce, key) < 0)
+        throw new Error('A frame of noise failed authentication.');
+      return text;
+    },
+  };
 }
 
-function keyOf(bytes: Uint8Array): KeyObject {
-  const known = keys.get(bytes);
-  if (known !== undefined) return known;
-  const key = createSecretKey(bytes);
-  keys.set(bytes, key);
-  return key;
+function load(binary: string): Sodium | undefined {
+  try {
+    return createRequire(import.meta.url)(binary) as Sodium;
+  } catch {
+    return undefined;
+  }
 }

@@ -1,22 +1,30 @@
 /**
  * A fast path for encrypted frames between socket and cipher. It bypasses the two queues, two events and one buffer
- * list that libp2p uses per frame.
+ * list that libp2p uses per frame, and encrypts and decrypts in place.
  *
  *     socket ── chunk ──► split into frames ──► decrypt ──► secured stream ──► muxer
- *     socket ◄── one write per frame ◄── encrypt ◄───────── secured stream ◄── muxer
+ *     socket ◄── four frames a write ◄── encrypt ◄───────── secured stream ◄── muxer
  *
  * The wire format is stock Noise: `[u16 length][ciphertext]`. Data that the handshake left in libp2p's queues drains
  * through the stock path first. All interfaces used here are private and feature-detected; if they differ, the stock
  * path stays. Pinned: @libp2p/noise 17, @libp2p/tcp 11, @libp2p/utils 7.
  */
 import type { MessageStream } from '@libp2p/interface';
-import type { Uint8ArrayList } from 'uint8arraylist';
+import { Uint8ArrayList } from 'uint8arraylist';
+import { InPlace, TAG_BYTES } from './noise-cipher.ts';
 
 const LENGTH_BYTES = 2;
-const TAG_BYTES = 16;
 /** Largest plaintext in a Noise frame. */
 const PLAIN_BYTES_MAX = 65_535 - TAG_BYTES;
+const FRAME_BYTES_MAX = LENGTH_BYTES + PLAIN_BYTES_MAX + TAG_BYTES;
+const FRAMES_PER_WRITE = 4;
+const WRITE_PLAIN_BYTES_MAX = FRAMES_PER_WRITE * PLAIN_BYTES_MAX;
+const SPARE_BUFFERS_MAX = 8;
 const NOTHING = Buffer.alloc(0);
+
+/** Buffers of large writes that a socket has finished with. All connections share them. */
+const spareBuffers: Buffer[] = [];
+const joined = Buffer.allocUnsafeSlow(FRAME_BYTES_MAX);
 
 interface Queue {
   readonly byteLength: number;
@@ -24,7 +32,7 @@ interface Queue {
 
 /** The private shape of libp2p's `TCPSocketMultiaddrConnection`. */
 interface Raw {
-  readonly socket: { write(bytes: Uint8Array): boolean };
+  readonly socket: { write(bytes: Uint8Array, done?: () => void): boolean };
   readonly readBuffer: Queue;
   readonly writeBuffer: Queue;
   readonly writeStatus: string;
@@ -55,20 +63,42 @@ function shortenSending(raw: Raw, secured: Secured): void {
   secured.sendData = (plain) => {
     if (raw.writeStatus !== 'writable' || raw.writeBuffer.byteLength > 0) return stockSend(plain);
     let canSendMore = true;
-    for (let at = 0; at < plain.byteLength; at += PLAIN_BYTES_MAX) {
-      const sealed = secured.handshake.encrypt(plain.sublist(at, Math.min(plain.byteLength, at + PLAIN_BYTES_MAX)));
-      const frame = Buffer.allocUnsafe(LENGTH_BYTES + sealed.byteLength);
-      frame.writeUInt16BE(sealed.byteLength);
-      let end = LENGTH_BYTES;
-      for (const piece of sealed instanceof Uint8Array ? [sealed] : sealed) {
-        frame.set(piece, end);
-        end += piece.byteLength;
-      }
-      // The socket always accepts the data; the result only signals backpressure.
-      canSendMore = raw.socket.write(frame);
+    for (let at = 0; at < plain.byteLength; at += WRITE_PLAIN_BYTES_MAX) {
+      const end = Math.min(plain.byteLength, at + WRITE_PLAIN_BYTES_MAX);
+      canSendMore = write(raw, secured, end - at === plain.byteLength ? plain : plain.sublist(at, end));
     }
     return { sentBytes: plain.byteLength, canSendMore };
   };
+}
+
+/** The socket always accepts the data; the result only signals backpressure. */
+function write({ socket }: Raw, secured: Secured, plain: Uint8ArrayList): boolean {
+  const bytes = plain.byteLength + Math.ceil(plain.byteLength / PLAIN_BYTES_MAX) * (LENGTH_BYTES + TAG_BYTES);
+  if (bytes < FRAME_BYTES_MAX) return socket.write(seal(secured, plain, Buffer.allocUnsafe(bytes)));
+  const buffer = spareBuffers.pop() ?? Buffer.allocUnsafeSlow(FRAMES_PER_WRITE * FRAME_BYTES_MAX);
+  return socket.write(seal(secured, plain, buffer.subarray(0, bytes)), () => {
+    if (spareBuffers.length < SPARE_BUFFERS_MAX) spareBuffers.push(buffer);
+  });
+}
+
+/** Copies the plaintext into `frames`, which it fills exactly, and encrypts it there. */
+function seal({ handshake }: Secured, plain: Uint8ArrayList, frames: Buffer): Buffer {
+  for (let from = 0, at = 0; at < frames.length; from += PLAIN_BYTES_MAX, at += FRAME_BYTES_MAX) {
+    const sealed = frames.subarray(at + LENGTH_BYTES, at + FRAME_BYTES_MAX);
+    frames.writeUInt16BE(sealed.length, at);
+    fill(sealed, frames.length > FRAME_BYTES_MAX ? plain.sublist(from, from + sealed.length - TAG_BYTES) : plain);
+    const result = handshake.encrypt(new InPlace(sealed));
+    if (result !== sealed) sealed.set(result.subarray());
+  }
+  return frames;
+}
+
+function fill(target: Uint8Array, pieces: Iterable<Uint8Array>): void {
+  let at = 0;
+  for (const piece of pieces) {
+    target.set(piece, at);
+    at += piece.length;
+  }
 }
 
 function shortenReading(raw: Raw, secured: Secured & MessageStream): void {
@@ -82,7 +112,7 @@ function shortenReading(raw: Raw, secured: Secured & MessageStream): void {
       return;
     }
     try {
-      rest = takeFrames(rest.length === 0 ? chunk : Buffer.concat([rest, chunk]), secured);
+      rest = rest.length === 0 ? takeFrames(chunk, secured) : continueFrame(rest, chunk, secured);
     } catch (error) {
       secured.abort(error instanceof Error ? error : new Error(String(error)));
     }
@@ -96,11 +126,34 @@ function takeFrames(bytes: Buffer, secured: Secured): Buffer {
     const end = at + LENGTH_BYTES + bytes.readUInt16BE(at);
     if (end > bytes.length) break;
     const sealed = bytes.subarray(at + LENGTH_BYTES, end);
-    if (sealed.length < TAG_BYTES) throw new RangeError(`A frame of noise has ${sealed.length} bytes.`);
     at = end;
-    secured.onData(secured.handshake.decrypt(sealed, sealed.subarray(0, -TAG_BYTES)));
+    secured.onData(open(sealed, secured));
   }
   return at === bytes.length ? NOTHING : bytes.subarray(at);
+}
+
+/**
+ * Most large frames span two chunks. Such a frame is decrypted in a shared buffer and copied back over its ciphertext,
+ * which costs less than allocating.
+ * @returns The trailing bytes of an incomplete frame.
+ */
+function continueFrame(begun: Buffer, chunk: Buffer, secured: Secured): Buffer {
+  const missing = begun.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + begun.readUInt16BE() - begun.length;
+  if (missing > chunk.length) return takeFrames(Buffer.concat([begun, chunk]), secured);
+  const [head, tail] = [begun.subarray(LENGTH_BYTES), chunk.subarray(0, missing)];
+  fill(joined, [head, tail]);
+  const plain = open(joined.subarray(0, head.length + tail.length), secured).subarray();
+  const [first, second] = [plain.subarray(0, head.length), plain.subarray(head.length)];
+  head.set(first);
+  tail.set(second);
+  secured.onData(new Uint8ArrayList(head.subarray(0, first.length), tail.subarray(0, second.length)));
+  return takeFrames(chunk.subarray(missing), secured);
+}
+
+/** @throws if authentication fails. */
+function open(sealed: Buffer, { handshake }: Secured): Uint8Array | Uint8ArrayList {
+  if (sealed.length < TAG_BYTES) throw new RangeError(`A frame of noise has ${sealed.length} bytes.`);
+  return handshake.decrypt(sealed, sealed.subarray(0, -TAG_BYTES));
 }
 
 function isRaw(stream: object): stream is Raw {

@@ -13,6 +13,8 @@ import { LargeFrameBudget } from '../../../../p2p/libp2p/framing/large-frame-bud
 import type { LaneEvents } from '../../../../p2p/libp2p/connections/lane-stream.ts';
 import { LaneStream } from '../../../../p2p/libp2p/connections/lane-stream.ts';
 import { FLUSH_MAX_BYTES, LANE_QUEUE_MAX_FRAMES } from '../../../../p2p/libp2p/limits.ts';
+import { ByteWriter } from '../../../../p2p/bytes/byte-writer.ts';
+import { PieceWriter } from '../../../../p2p/bytes/piece-writer.ts';
 import { FRAME_TIME_MAX_MS } from '../../../../p2p/wire/limits.ts';
 import { TeamProof, teamSecret } from '../../../../p2p/libp2p/connections/team-proof.ts';
 import { newIdentity } from './harness.ts';
@@ -87,6 +89,25 @@ test('WR-8 frames of any size travel in pieces and arrive whole', () => {
   );
   assert.equal(writer.queuedBytes, 0);
   assert.ok(writer.send(new Uint8Array(9 * FLUSH_MAX_BYTES)));
+});
+
+test('WR-22 a message is sent without a copy of its large values, as the same bytes', () => {
+  const large = new Uint8Array(FLUSH_MAX_BYTES + 9).map((_, index) => index % 251);
+  const write = <Writer extends ByteWriter>(writer: Writer): Writer =>
+    writer.text('before').bytes(large).raw(large).u8(7);
+  const pieces = write(new PieceWriter()).finishPieces();
+  assert.equal([pieces].flat().filter((piece) => piece === large).length, 2);
+  const got: Uint8Array[] = [];
+  const reader = new FrameReader();
+  const stream = Object.assign(new EventTarget(), {
+    writeStatus: 'writable',
+    send: (list: Iterable<Uint8Array>) => reader.push(list, (frame) => got.push(frame)),
+  });
+  const writer = new FrameWriter(stream as unknown as Stream);
+  writer.send(pieces);
+  writer.flush();
+  assert.ok(got.length === 1 && Buffer.concat(got).equals(write(new ByteWriter()).finish()));
+  assert.equal(writer.queuedBytes, 0);
 });
 
 test('a length over the limit is refused before its bytes', () => {

@@ -1,11 +1,16 @@
 /** The two ends of one TCP connection. */
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { generateKeyPair } from '@libp2p/crypto/keys';
 import type { MessageStream, Upgrader } from '@libp2p/interface';
-import { noise } from '@libp2p/noise';
+import { noise, type ICryptoInterface } from '@libp2p/noise';
+import { defaultCrypto } from '@libp2p/noise/crypto';
 import { tcp } from '@libp2p/tcp';
 import { multiaddr } from '@multiformats/multiaddr';
+import fc from 'fast-check';
+import { Uint8ArrayList } from 'uint8arraylist';
+import { noiseCipher } from '../../../../p2p/libp2p/tuning/noise-cipher.ts';
 import { coalescingNoise } from '../../../../p2p/libp2p/tuning/coalescing-noise.ts';
 import { silentLogger } from '../../../../p2p/libp2p/log.ts';
 import { installFastPath } from '../../../../p2p/libp2p/tuning/noise-path.ts';
@@ -72,3 +77,66 @@ test('WR-13 the fast path is compatible with stock Noise', TIMEOUT, async () => 
   a.abort(new Error('over'));
   await stop();
 });
+
+/** The fast path on a socket that keeps the written buffers, as a full socket does, until `take` is called. */
+function withHeldWrites(cipher: ICryptoInterface): {
+  readonly send: (plain: Uint8Array) => void;
+  readonly take: () => Buffer;
+  readonly receive: (chunk: Buffer) => void;
+  readonly received: () => Buffer;
+} {
+  const [key, nonce, ad, empty] = [new Uint8Array(32), new Uint8Array(12), new Uint8Array(), { byteLength: 0 }];
+  const held: { readonly bytes: Uint8Array; readonly done: (() => void) | undefined }[] = [];
+  const received = new Uint8ArrayList();
+  const raw = {
+    socket: { write: (bytes: Uint8Array, done?: () => void) => held.push({ bytes, done }) < 0 },
+    readBuffer: empty,
+    writeBuffer: empty,
+    writeStatus: 'writable',
+    onData: (_: Buffer): void => assert.fail(),
+  };
+  const secured = {
+    handshake: {
+      encrypt: (plain: Uint8ArrayList) => cipher.chaCha20Poly1305Encrypt(plain, nonce, ad, key),
+      decrypt: (sealed: Uint8Array, into: Uint8Array) => cipher.chaCha20Poly1305Decrypt(sealed, nonce, ad, key, into),
+    },
+    decoder: { buffer: empty },
+    onData: (plain: Uint8Array | Uint8ArrayList) => received.append(plain),
+    sendData: (_: Uint8ArrayList): void => assert.fail(),
+    abort: assert.ifError,
+  };
+  assert.ok(installFastPath(raw as unknown as MessageStream, secured as unknown as MessageStream));
+  return {
+    send: (plain) => secured.sendData(new Uint8ArrayList(plain.subarray(0, 7), plain.subarray(7))),
+    take: () => {
+      const wire = Buffer.concat(held.map(({ bytes }) => bytes));
+      for (const { done } of held.splice(0)) done?.();
+      return wire;
+    },
+    receive: (chunk) => raw.onData(chunk),
+    received: () => Buffer.from(received.subarray()),
+  };
+}
+
+for (const [name, cipher] of [
+  ['native', noiseCipher()],
+  ['stock', defaultCrypto],
+] as const) {
+  test(`WR-21 reused buffers never change waiting or received bytes (${name} cipher)`, () => {
+    const size = fc.oneof(fc.integer({ min: 1, max: 300_000 }), fc.constantFrom(1, 65_519, 65_520, 262_076, 262_077));
+    const cut = fc.oneof(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 65_500, max: 65_540 }), size);
+    const holds = (sizes: readonly number[], cuts: readonly number[]): void => {
+      const path = withHeldWrites(cipher);
+      const sent = sizes.map((length) => randomBytes(length));
+      const expected = Buffer.concat(sent);
+      for (const plain of sent) path.send(plain);
+      let wire = path.take();
+      for (const length of [...cuts, wire.length]) {
+        path.receive(Buffer.from(wire.subarray(0, length)));
+        wire = wire.subarray(length);
+      }
+      assert.ok(path.received().equals(expected) && Buffer.concat(sent).equals(expected));
+    };
+    fc.assert(fc.property(fc.array(size, { maxLength: 4 }), fc.array(cut), holds));
+  });
+}

@@ -76,7 +76,7 @@ test('AE-8 a store without file handles does not lose its records', async () => 
   let receive: (from: string, frame: Uint8Array) => void = () => undefined;
   let told: (message: Message) => void = () => undefined;
   const transport: Transport = {
-    send: (_, __, frame) => told(decodeMessage(frame)),
+    send: (_, __, frame) => told(decodeMessage(Buffer.concat([frame].flat()))),
     broadcast: () => undefined,
     drop: () => undefined,
     introduce: () => undefined,
