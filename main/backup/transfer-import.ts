@@ -12,6 +12,8 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
+import { noteUser } from '../files/chunked/notes.ts';
+import { Claims } from '../files/equal/claims.ts';
 import { Parts } from '../files/parts.ts';
 import { ImportedFiles } from '../files/returning-files.ts';
 import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
@@ -298,7 +300,8 @@ class ImportRun {
     const checks = files.map((file) => this.#parts.mustBeThere(file));
     const failed = (await Promise.allSettled(checks)).filter(({ status }) => status === 'rejected');
     if (failed.length === valuesIn(command).length) await checks[0];
-    for (const { id } of files) await this.#parts.claim(id, command, 'kept');
+    for (const { id, format } of files)
+      await (format === 1 ? new Claims(this.#parts).claim(id, command, 'kept') : noteUser(this.#parts, id, command));
   }
 
   /** Rewrites manifests to the file ids chosen by `returning-files.ts`. */

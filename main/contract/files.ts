@@ -6,13 +6,17 @@ export interface FileCalls {
   folderFiles: (params: { readonly bucket: string }) => FolderFiles;
   /** Sets a bucket's quota for files. */
   limitFiles: (params: { readonly bucket: string; readonly bytesMax: number | null }) => FolderFiles;
-  /** Starts or resumes the upload `uploadId` for this key. */
-  beginFile: (params: KeyName & { readonly uploadId: string; readonly size: number }) => FileBegun;
+  /** Starts or resumes the upload `uploadId` for this key. `cutsByContent` offers to cut the file by content. */
+  beginFile: (
+    params: KeyName & { readonly uploadId: string; readonly size: number; readonly cutsByContent?: boolean },
+  ) => FileBegun;
   /** Uploads one part. Parts may be sent concurrently and in any order. */
   putPart: (
     params: KeyName & {
       readonly uploadId: string;
       readonly fileId?: string;
+      readonly generation?: string;
+      /** The part's number or, if the file is cut by content, its offset. */
       readonly index: number;
       readonly bytes: string;
       readonly w?: 'any';
@@ -25,14 +29,17 @@ export interface FileCalls {
       WriteOptions & {
         readonly uploadId: string;
         readonly fileId?: string;
+        readonly generation?: string;
         readonly size: number;
         readonly hashes: readonly string[];
+        /** The size of each part, if the file is cut by content. */
+        readonly sizes?: readonly number[];
         readonly contentType: string;
         readonly context?: string;
       },
   ) => WriteResult;
   /**
-   * Reads from `offset` to the end of that part, at most `length` bytes. `asText` also decodes them if they are text.
+   * Reads from `offset` to the next multiple of 512 KiB, at most `length` bytes. `asText` also decodes them if they are text.
    */
   readFile: (
     params: KeyName & {
@@ -49,7 +56,9 @@ export interface FileCalls {
 export interface FileBegun {
   /** Pass to `putPart` and `putFile`. */
   readonly fileId: string;
-  /** Size of each part but the last. */
+  /** Present if the file is to be cut by content. Pass it along with `fileId`. */
+  readonly generation?: string;
+  /** Size of each part but the last, if the file is not cut by content. */
   readonly partBytes: number;
   /** Parts that are already stored and need not be sent, with their SHA-256 in base64url. */
   readonly parts: readonly { readonly index: number; readonly hash: string }[];

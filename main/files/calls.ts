@@ -26,9 +26,10 @@ import {
 } from '../formats/schemas.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
-import type { Files } from './files.ts';
+import { checkFileSize, type Files } from './files.ts';
 import { findVersion } from './one-version.ts';
 import { withFallback } from '../engine/offline-fallback.ts';
+import { PART_BYTES_MAX } from '../shared/content-cut.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface WriteHost extends EngineHost {
@@ -41,15 +42,16 @@ export interface FilesHost extends WriteHost {
   readonly manifests: Map<string, Manifest>;
 }
 
-/** A manifest has at most 128 KiB. */
+/** A manifest has at most 300 KiB. */
 const CACHED_MANIFESTS_MAX = 16;
-const PARTS_MAX = FILE_BYTES_MAX / PART_BYTES;
+/** Parts that are cut by content have at least 384 KiB. */
+const PARTS_MAX = 2 * (FILE_BYTES_MAX / PART_BYTES);
 
 const byteCount = integer(0);
 /** 16 bytes in base64url. The last character holds only two bits. */
 const fileId = v.pipe(v.string(), v.regex(/^[\w-]{21}[AQgw]$/, 'not the id of a file'));
 const partHash = v.pipe(v.string(), v.regex(/^[\w-]{43}$/, 'not a SHA-256'));
-const upload = { uploadId: writeId, fileId: optional(fileId) };
+const upload = { uploadId: writeId, fileId: optional(fileId), generation: optional(fileId) };
 
 export const FILE_CALLS = defineCalls<FilesHost>()({
   folderFiles: {
@@ -67,14 +69,18 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   beginFile: {
-    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount }),
+    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: flag }),
     phone: true,
-    async handle(host, { uploadId, size, ...name }) {
-      const { id, parts } = await host.session.files.begin(name, uploadId, size);
+    async handle(host, { uploadId, size, cutsByContent, ...name }) {
+      const { id, generation, stored } = await host.session.files.begin(name, uploadId, size, cutsByContent);
       return {
         fileId: id,
+        ...(generation !== undefined && { generation }),
         partBytes: PART_BYTES,
-        parts: parts.map(({ index, hash }) => ({ index, hash: hash.toString('base64url') })),
+        parts: stored.map(({ offset, hash }) => ({
+          index: generation === undefined ? offset / PART_BYTES : offset,
+          hash: hash.toString('base64url'),
+        })),
       };
     },
   },
@@ -82,14 +88,18 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     params: v.strictObject({
       ...keyName,
       ...upload,
-      index: integer(0, PARTS_MAX - 1),
+      index: integer(0, FILE_BYTES_MAX - 1),
       bytes: base64Bytes,
       w: optional(v.literal('any')),
       fallback: flag,
     }),
     phone: true,
-    async handle(host, { bucket, key, ...part }) {
-      const hash = await withFallback(part, (options) => host.session.files.storePart({ bucket, key }, options));
+    async handle(host, { bucket, key, index, ...part }) {
+      const offset = part.generation === undefined ? index * PART_BYTES : index;
+      checkFileSize(offset + part.bytes.length);
+      const hash = await withFallback({ ...part, offset }, (options) =>
+        host.session.files.storePart({ bucket, key }, options),
+      );
       return { hash: hash.toString('base64url') };
     },
   },
@@ -100,17 +110,20 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       ...upload,
       size: byteCount,
       hashes: list(partHash, PARTS_MAX),
+      sizes: optional(list(integer(1, PART_BYTES_MAX), PARTS_MAX)),
       contentType,
       context: optional(context),
     }),
     phone: true,
-    handle(host, { uploadId, fileId, size, hashes, contentType, ...write }) {
+    handle(host, { uploadId, fileId, generation, size, hashes, sizes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
       return withFallback(write, async (options) => {
         const record = await host.session.files.recordOf(options, {
           uploadId,
           fileId,
+          generation,
           size,
+          sizes,
           contentType,
           hashes: parts,
         });
@@ -125,9 +138,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       const manifest = host.manifests.get(dot) ?? (await loadManifest(host, name, dot));
       const partEnd = (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES;
       const end = Math.min(manifest.size, offset + length, partEnd);
-      const pieces: Buffer[] = [];
-      if (offset < end) for await (const piece of host.session.files.read(manifest, offset, end)) pieces.push(piece);
-      const bytes = Buffer.concat(pieces);
+      const bytes = offset < end ? await host.session.files.readRange(manifest, offset, end) : Buffer.alloc(0);
       const text = asText ? (end < manifest.size ? readBeginning : readText)(bytes, manifest.contentType) : undefined;
       return { bytes: bytes.toString('base64'), ...(text !== undefined && { text }) };
     },

@@ -1,29 +1,34 @@
 /**
  * Stores files of up to 2 GiB, each under a key like any value:
  *
- *     body ─► split ─► write parts, a few at a time ─► manifest ─► put under the key
+ *     body ─► cut ─► write the new parts, a few at a time ─► manifest ─► put under the key
  *     key ─► manifest ─► read parts ahead, verifying each hash ─► bytes
  *
  * A file exists only once its manifest is written. Neither direction buffers more than a few parts.
  */
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
-import { cutInParts } from './cut.ts';
-import { newId, startOfIds } from './file-ids.ts';
+import { ChunkedLayout } from './chunked/chunked-layout.ts';
+import { CONTENT_CUT, type Cut, cutInParts, EQUAL_CUT } from './cut.ts';
+import { EqualLayout } from './equal/equal-layout.ts';
+import { startOfIds } from './file-ids.ts';
 import { FolderQuota } from './folder-quota.ts';
 import {
   encodeManifest,
   FILE_BYTES_MAX,
+  type Manifest,
   manifestWith,
+  type Part,
   PART_BYTES,
   partIndexAt,
-  partKey,
+  type StoredPart,
   storedTypeOf,
-  type Manifest,
 } from '../formats/manifest.ts';
+import { keyIn, type Layout, quiet, restKeyIn, type Upload, type UploadName } from './layout.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
-import { type KnownPart, type NewPart, Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
+import { Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
+import { RecentParts } from './recent-parts.ts';
 import type { UnreplicatedFiles } from './unreplicated-files.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -39,17 +44,19 @@ export interface Incoming extends KeyName {
   readonly w?: 'any';
 }
 
-/** A new or resumed upload. */
-interface Begun {
-  readonly id: string;
-  /** The parts already stored, in order. */
-  readonly parts: readonly KnownPart[];
-}
-
-/** Identifies the file that a part belongs to. Pages loaded from an older release send no `fileId`. */
+/** Identifies the upload that a part belongs to. Pages loaded from an older release send no `fileId`. */
 interface OfUpload {
   readonly uploadId: string;
   readonly fileId?: string | undefined;
+  readonly generation?: string | undefined;
+}
+
+interface Opening {
+  readonly uploadId: string | undefined;
+  /** The uploader can cut by content. Asked only if there is no upload of format 1 to resume. */
+  readonly mayCutByContent: () => Promise<boolean>;
+  /** The upload shares parts with the key's other versions. */
+  readonly shares: boolean;
 }
 
 /** An encoded manifest, to be written under the file's key. */
@@ -62,8 +69,8 @@ export interface EncodedManifest {
 const WRITTEN_AT_ONCE = 4;
 const READ_AHEAD = 4;
 const MEBIBYTE = 1024 * 1024;
-/** Free disk space is checked after this many parts (64 MiB). */
-const LOOK_EVERY = 128;
+/** Free disk space is checked after this many new parts (about 16 MiB). */
+const LOOK_EVERY = 32;
 
 export interface FilesInit {
   readonly engine: PartsEngine;
@@ -73,100 +80,132 @@ export interface FilesInit {
   readonly kept?: { readonly opened: OpenedParts; readonly self: string };
   /** Tracks files whose parts may exist only on this device. */
   readonly scarce?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
+  /** Tells whether all members understand format 2. Without it, files are written in format 1. */
+  readonly level?: { readonly reach: () => Promise<boolean> };
 }
 
 export class Files {
   readonly parts: Parts;
   readonly scarce: FilesInit['scarce'];
   readonly folders: FolderQuota;
+  readonly #equal: EqualLayout;
+  readonly #chunked: ChunkedLayout;
+  readonly #level: FilesInit['level'];
   readonly #copies: PartCopies;
+  readonly #recent = new RecentParts();
   readonly #roomBytes: () => Promise<number>;
   readonly #opened: OpenedParts | undefined;
 
-  constructor({ engine, roomBytes, kept, scarce }: FilesInit) {
+  constructor({ engine, roomBytes, kept, scarce, level }: FilesInit) {
     this.scarce = scarce;
     this.parts = new Parts(engine, kept);
     this.folders = new FolderQuota(engine, this.parts);
+    this.#equal = new EqualLayout(this.parts);
+    this.#chunked = new ChunkedLayout(engine, this.parts);
+    this.#level = level;
     this.#copies = new PartCopies(this.parts);
     this.#roomBytes = roomBytes;
     this.#opened = kept?.opened;
   }
 
-  /** Returns the contiguous parts from earlier attempts, after which an upload can resume. */
-  async received(name: KeyName, uploadId: string): Promise<readonly KnownPart[]> {
-    return fromStart((await this.#resume(name, uploadId)).parts);
+  /** Returns the SHA-256 of each `PART_BYTES` that earlier attempts have stored from the start of the file. */
+  async received(name: KeyName, uploadId: string): Promise<readonly Buffer[]> {
+    const upload = await this.#open(name, { uploadId, mayCutByContent: () => Promise.resolve(true), shares: true });
+    const stored = manifestOfUpload(upload, '', fromStart(upload));
+    const count = Math.floor(stored.size / PART_BYTES);
+    if (stored.format === 1) return stored.parts.slice(0, count).map(({ hash }) => hash);
+    const hashes: Buffer[] = [];
+    for await (const bytes of cutInParts(this.read(stored, 0, count * PART_BYTES), EQUAL_CUT))
+      hashes.push(sha256(bytes));
+    return hashes;
   }
 
-  /** Starts or resumes an upload whose parts are sent separately. @throws ApiError `VALUE_TOO_LARGE`. */
-  async begin(name: KeyName, uploadId: string, size: number): Promise<Begun> {
+  /**
+   * Starts or resumes the upload of a new file whose parts are sent separately.
+   * @param cutsByContent The uploader can cut by content. It must do so if the upload has a generation.
+   * @throws ApiError `VALUE_TOO_LARGE`.
+   */
+  async begin(name: KeyName, uploadId: string, size: number, cutsByContent = false): Promise<Upload> {
     checkFileSize(size);
     await this.folders.mustFit(name, size);
-    const begun = await this.#resume(name, uploadId);
-    await this.#mustFit(size - bytesOf(begun.parts));
-    await this.parts.claim(begun.id, name, 'coming');
-    return begun;
+    const mayCutByContent = async (): Promise<boolean> => cutsByContent && this.#reachLevel();
+    const upload = await this.#open(name, { uploadId, mayCutByContent, shares: false });
+    await this.#mustFit(size - bytesOf(upload.stored));
+    await this.#layoutOf(upload).begin(name, upload);
+    return upload;
   }
 
   /** @returns the part's hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async storePart(
     name: KeyName,
-    {
-      uploadId,
-      fileId,
-      index,
-      bytes,
-      ...w
-    }: OfUpload & { readonly index: number; readonly bytes: Uint8Array; readonly w?: 'any' },
+    { offset, bytes, w, ...of }: OfUpload & { readonly offset: number; readonly bytes: Uint8Array; readonly w?: 'any' },
   ): Promise<Buffer> {
-    if (bytes.length === 0 || bytes.length > PART_BYTES)
-      throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${PART_BYTES}`);
+    const upload = await this.#nameOf(name, of);
+    const { bytesMax } = cutOf(upload);
+    if (bytes.length === 0 || bytes.length > bytesMax)
+      throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${bytesMax}`);
     const hash = sha256(bytes);
-    await this.#writePart(
-      await this.#idOf(name, { uploadId, fileId }),
-      { index, bytes, hash },
-      { ...w, isAwaited: false },
-    );
+    const part = { key: keyIn(upload, offset, hash), size: bytes.length, hash };
+    await this.#writePart(upload.id, part, bytes, { ...(w && { w }), isAwaited: false });
     return hash;
   }
 
-  /** Builds the manifest of a completed upload. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`. */
+  /**
+   * Builds the manifest of an upload whose parts were sent separately. `sizes` is needed if they were cut by content.
+   * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`.
+   */
   async recordOf(
     name: KeyName,
     {
-      uploadId,
-      fileId,
       size,
       contentType,
       hashes,
-    }: OfUpload & { readonly size: number; readonly contentType: string; readonly hashes: readonly Buffer[] },
+      sizes = [],
+      ...of
+    }: OfUpload & {
+      readonly size: number;
+      readonly contentType: string;
+      readonly hashes: readonly Buffer[];
+      readonly sizes?: readonly number[] | undefined;
+    },
   ): Promise<EncodedManifest> {
     checkFileSize(size);
-    if (hashes.length !== Math.ceil(size / PART_BYTES))
-      throw new ApiError('BAD_REQUEST', `hashes: a file of ${size} bytes has ${Math.ceil(size / PART_BYTES)} parts`);
-    return recordOf({ id: await this.#idOf(name, { uploadId, fileId }), size, contentType, hashes });
+    const upload = await this.#nameOf(name, of);
+    let end = 0;
+    const parts = hashes.map((hash, index) => {
+      const bytes = upload.generation === undefined ? Math.min(PART_BYTES, size - end) : (sizes[index] ?? 0);
+      return { key: keyIn(upload, (end += bytes) - bytes, hash), size: bytes, hash };
+    });
+    if (end !== size || parts.some((part) => part.size === 0))
+      throw new ApiError('BAD_REQUEST', `hashes: these are not the parts of a file of ${size} bytes`);
+    return this.#finish(name, upload, manifestOfUpload(upload, contentType, parts), 0);
   }
 
-  /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`. */
+  /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`, `NOT_FOUND`. */
   async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<EncodedManifest> {
     const { uploadId, from = 0, size: told } = incoming;
+    const beganMs = Date.now();
     const bytesMax = await this.folders.mustFit(incoming, told ?? 0);
-    const { id, parts: known } =
-      uploadId === undefined ? { id: newId(), parts: [] } : await this.#resume(incoming, uploadId);
-    if (told !== undefined) await this.#mustFit(told - bytesOf(known));
-    const before = from === 0 ? [] : partsBefore(known, from);
-    await this.parts.claim(id, incoming, 'coming');
-    const written = await this.#write(id, { incoming, before, known, bytesMax }, body).catch((error: unknown) => {
-      // Mark the parts as unused if the upload cannot be resumed, because it has no id or ran out of space. The
-      // collector still keeps a file that the key refers to.
-      if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE'))
-        void quiet(this.parts.claim(id, incoming, 'unused'));
-      throw error;
-    });
-    const all = [...before, ...written];
-    const size = all.reduce((sum, part) => sum + part.size, 0);
-    if (told !== undefined && size !== told)
-      throw new ApiError('BAD_REQUEST', `The body has ended after ${size} of ${told} bytes.`);
-    return recordOf({ id, size, contentType: incoming.contentType, hashes: all.map(({ hash }) => hash) });
+    const upload = await this.#open(incoming, { uploadId, mayCutByContent: () => this.#reachLevel(), shares: true });
+    if (told !== undefined) await this.#mustFit(told - Math.max(bytesOf(upload.stored), bytesOf(upload.shared)));
+    const earlier = manifestOfUpload(upload, '', partsUpTo(upload, from));
+    const before = earlier.parts.filter(
+      ({ key, offset, size }) => offset + size <= from && upload.rests?.some((rest) => rest.key === key) !== true,
+    );
+    const layout = this.#layoutOf(upload);
+    await layout.begin(incoming, upload);
+    // The bytes after the last whole part are cut again, so that the parts do not depend on the interruption.
+    const rest = joined(this.read(earlier, bytesOf(before), from), sized(body, from, told));
+    const written = await this.#write(upload, { incoming, from: bytesOf(before), bytesMax }, rest).catch(
+      (error: unknown) => {
+        // An upload cannot be resumed if it has no id or ran out of space.
+        if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE'))
+          void quiet(layout.abandon(incoming, upload));
+        throw error;
+      },
+    );
+    const manifest = manifestOfUpload(upload, incoming.contentType, [...before, ...written]);
+    return this.#finish(incoming, upload, manifest, Date.now() - beganMs);
   }
 
   /** Streams a file's bytes; `end` is exclusive. @throws ApiError `QUORUM_UNREACHABLE`. */
@@ -187,6 +226,22 @@ export class Files {
   }
 
   /**
+   * Reads a short range. Consecutive ranges usually end within a part, so the last few parts stay in memory briefly.
+   * @throws ApiError `QUORUM_UNREACHABLE`.
+   */
+  async readRange(manifest: Manifest, start: number, end: number): Promise<Buffer> {
+    await this.#opened?.touch(manifest.id);
+    const pieces = manifest.parts.flatMap(({ key, offset, size }, index) =>
+      offset < end && start < offset + size
+        ? this.#recent
+            .get(key, () => this.parts.read(manifest, index, false))
+            .then((part) => part.subarray(Math.max(0, start - offset), end - offset))
+        : [],
+    );
+    return Buffer.concat(await Promise.all(pieces));
+  }
+
+  /**
    * Writes a manifest through `put`, and protects its parts while the key has a version that refers to them.
    * @throws ApiError `NOT_FOUND` if parts are missing, so that no unreadable file is listed. `QUORUM_UNREACHABLE` if an
    * uploaded part has too few copies, unless `w` is `any`.
@@ -196,83 +251,96 @@ export class Files {
     manifest: Manifest,
     put: () => Promise<WriteResult>,
   ): Promise<WriteResult> {
-    const owner = await this.parts.claimOf(manifest.id, name);
-    if (owner === undefined || owner.state === 'unused') {
-      await this.parts.claim(manifest.id, name, 'coming');
-      await this.parts.awaitPendingDeletion(manifest.id);
-      await this.parts.mustBeThere(manifest).catch((error: unknown) => {
-        void quiet(this.parts.claim(manifest.id, name, 'unused'));
-        throw error;
-      });
-    }
-    const scarce = owner?.state === 'coming' ? await this.#copies.complete(manifest, w) : undefined;
-    if (scarce !== undefined && w !== 'any') throw tooFewCopies(manifest, scarce);
-    const written = await put();
-    // If this note fails, the parts are merely collected later once they are unreferenced.
-    void quiet(this.parts.claim(manifest.id, name, 'kept'));
-    return scarce === undefined ? written : asFarAs(scarce, written);
+    const { written } = await (manifest.format === 1 ? this.#equal : this.#chunked).keep({
+      name,
+      manifest,
+      put: async (isUnverified) => {
+        const scarce = isUnverified && (await this.#copies.complete(manifest, w, isUnverified));
+        if (scarce !== undefined && w !== 'any') throw tooFewCopies(manifest, scarce);
+        const result = await put();
+        return { written: scarce === undefined ? result : asFarAs(scarce, result), isScarce: scarce !== undefined };
+      },
+    });
+    return written;
   }
 
-  /**
-   * Reuses the id of an unfinished upload or of a file in use. Otherwise picks a new id, because a collector that is
-   * unaware of this upload may be deleting the old parts.
-   */
-  async #resume(name: KeyName, uploadId: string): Promise<Begun> {
-    const start = startOfUpload(name, uploadId);
-    const id = await this.parts.inUse(name, start);
-    return id === undefined ? { id: newId(start), parts: [] } : { id, parts: (await this.parts.known(id)).parts };
+  async #open(name: KeyName, { uploadId, mayCutByContent, shares }: Opening): Promise<Upload> {
+    const start = uploadId === undefined ? undefined : startOfUpload(name, uploadId);
+    const resumed = start === undefined ? undefined : await this.#equal.resume(name, start);
+    if (resumed !== undefined) return resumed;
+    return (await mayCutByContent()) ? this.#chunked.open(name, start, shares) : this.#equal.create(start);
   }
 
-  async #idOf(name: KeyName, { uploadId, fileId }: OfUpload): Promise<string> {
-    const id = fileId ?? (await this.parts.inUse(name, startOfUpload(name, uploadId)));
-    if (id === undefined) throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
-    return id;
+  async #reachLevel(): Promise<boolean> {
+    return (await this.#level?.reach()) ?? false;
   }
 
-  async #writePart(id: string, part: NewPart, writing: Writing): Promise<void> {
+  #layoutOf({ generation }: UploadName): Layout {
+    return generation === undefined ? this.#equal : this.#chunked;
+  }
+
+  async #nameOf(name: KeyName, { uploadId, fileId, generation }: OfUpload): Promise<UploadName> {
+    const id = fileId ?? (await this.#equal.claims.inUse(name, startOfUpload(name, uploadId)));
+    if (id === undefined || (generation !== undefined && !(await this.#reachLevel())))
+      throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
+    return { id, generation };
+  }
+
+  async #finish(name: KeyName, upload: UploadName, manifest: Manifest, tookMs: number): Promise<EncodedManifest> {
+    if (manifest.format === 2) await this.#chunked.finish(name, upload, manifest, tookMs);
+    return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
+  }
+
+  async #writePart(id: string, part: StoredPart, bytes: Uint8Array, writing: Writing): Promise<void> {
     if (writing.w === 'any') await this.scarce?.note(id);
-    await this.parts.write(id, part, writing);
-    if (writing.w === undefined) this.#copies.note(id, part);
+    await this.parts.write(part.key, bytes, writing);
+    if (writing.w === undefined) this.#copies.note(id, part.key);
   }
 
+  /** Cuts `body`, which begins at offset `from`, and stores the parts that the team does not have yet. */
   async #write(
-    id: string,
-    {
-      incoming,
-      before,
-      known,
-      bytesMax,
-    }: {
-      readonly incoming: Incoming;
-      readonly before: readonly KnownPart[];
-      readonly known: readonly KnownPart[];
-      readonly bytesMax: number;
-    },
+    upload: Upload,
+    { incoming, from, bytesMax }: { readonly incoming: Incoming; readonly from: number; readonly bytesMax: number },
     body: AsyncIterable<Buffer>,
-  ): Promise<readonly KnownPart[]> {
-    const there = new Set(known.map(nameOf));
-    const written: KnownPart[] = [];
+  ): Promise<readonly StoredPart[]> {
+    const stored = new Map(upload.stored.map((part) => [`${part.offset} ${part.hash.toString('latin1')}`, part]));
+    const shared = new Map(upload.shared.toReversed().map((part) => [part.hash.toString('latin1'), part]));
+    const parts: StoredPart[] = [];
     const underWay = new Set<Promise<void>>();
     const w = incoming.w === undefined ? {} : { w: incoming.w };
-    let bytes = before.length * PART_BYTES;
-    let room = bytesMax;
-    for await (const piece of cutInParts(body, PART_BYTES)) {
-      bytes += piece.length;
-      if (bytes > FILE_BYTES_MAX) throw tooLarge();
-      if (bytes > room) room = await this.folders.mustFit(incoming, bytes);
-      // Recheck free space periodically: the file's size may be unknown, and other writes use the disk too.
-      if (written.length % LOOK_EVERY === LOOK_EVERY - 1) await this.#mustHaveRoom();
-      const part = { index: before.length + written.length, bytes: piece, hash: sha256(piece) };
-      written.push({ index: part.index, size: piece.length, hash: part.hash });
-      if (there.has(nameOf(part))) continue;
-      const writing = quiet(
-        this.#writePart(id, part, { ...w, isAwaited: written.length > 1 }).then(() => void underWay.delete(writing)),
-      );
-      underWay.add(writing);
-      while (underWay.size >= WRITTEN_AT_ONCE) await Promise.race(underWay);
+    let [end, room, added] = [from, bytesMax, 0];
+    const keepRest = (bytes: Buffer): void => {
+      if (upload.generation === undefined || incoming.uploadId === undefined) return;
+      const key = restKeyIn(upload, end, sha256(bytes));
+      underWay.add(quiet(this.parts.write(key, bytes, { ...w, isAwaited: false })));
+    };
+    try {
+      for await (const bytes of cutInParts(body, cutOf(upload), keepRest)) {
+        const hash = sha256(bytes);
+        const own = { key: keyIn(upload, end, hash), size: bytes.length, hash };
+        const there = stored.get(`${end} ${hash.toString('latin1')}`) ?? shared.get(hash.toString('latin1'));
+        end += bytes.length;
+        if (end > FILE_BYTES_MAX) throw tooLarge();
+        if (end > room) room = await this.folders.mustFit(incoming, end);
+        parts.push(there ?? own);
+        if (there !== undefined) continue;
+        added += 1;
+        // Recheck free space periodically: the file's size may be unknown, and other writes use the disk too.
+        if (added % LOOK_EVERY === 0) await this.#mustHaveRoom();
+        const writing = quiet(
+          this.#writePart(upload.id, own, Buffer.from(bytes), { ...w, isAwaited: added > 1 }).then(
+            () => void underWay.delete(writing),
+          ),
+        );
+        underWay.add(writing);
+        while (underWay.size >= WRITTEN_AT_ONCE) await Promise.race(underWay);
+      }
+    } finally {
+      // After a failure too, so that the next attempt finds every part that has arrived.
+      await Promise.allSettled(underWay);
     }
     await Promise.all(underWay);
-    return written;
+    return parts;
   }
 
   async #mustHaveRoom(): Promise<void> {
@@ -294,20 +362,27 @@ export function checkFileSize(size: number): void {
   if (size > FILE_BYTES_MAX) throw tooLarge();
 }
 
-function recordOf({
-  size,
-  hashes,
-  ...facts
-}: Omit<Manifest, 'format' | 'parts'> & { readonly hashes: readonly Buffer[] }): EncodedManifest {
-  const manifest = manifestWith(
-    { ...facts, format: 1 },
-    hashes.map((hash, place) => ({
-      key: partKey({ id: facts.id, place, hash }),
-      size: Math.min(PART_BYTES, size - place * PART_BYTES),
-      hash,
-    })),
-  );
-  return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
+function cutOf({ generation }: UploadName): Cut {
+  return generation === undefined ? EQUAL_CUT : CONTENT_CUT;
+}
+
+function manifestOfUpload({ id, generation }: UploadName, contentType: string, parts: readonly StoredPart[]): Manifest {
+  return manifestWith({ format: generation === undefined ? 1 : 2, id, contentType }, parts);
+}
+
+async function* joined(...bodies: readonly AsyncIterable<Buffer>[]): AsyncGenerator<Buffer, void> {
+  for (const body of bodies) yield* body;
+}
+
+/** @throws ApiError `BAD_REQUEST` if a body that begins at `from` does not end at `size`. */
+async function* sized(body: AsyncIterable<Buffer>, from: number, size?: number): AsyncGenerator<Buffer, void> {
+  let end = from;
+  for await (const piece of body) {
+    end += piece.length;
+    yield piece;
+  }
+  if (size !== undefined && end !== size)
+    throw new ApiError('BAD_REQUEST', `The body has ended after ${end} of ${size} bytes.`);
 }
 
 function tooFewCopies({ parts }: Manifest, { index, needed, holders }: ScarcePart): ApiError {
@@ -334,12 +409,8 @@ function tooLarge(): ApiError {
   return new ApiError('VALUE_TOO_LARGE', t.phrase('fileTooLarge', { max: String(FILE_BYTES_MAX) }));
 }
 
-/**
- * Counts the bytes that need not be stored again. If they belong to a different file, space is checked during the
- * upload.
- */
-function bytesOf(known: readonly KnownPart[]): number {
-  return known.reduce((sum, { size }) => sum + size, 0);
+function bytesOf(parts: readonly StoredPart[]): number {
+  return parts.reduce((sum, { size }) => sum + size, 0);
 }
 
 function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
@@ -347,35 +418,32 @@ function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
 }
 
 /**
- * Returns the leading run of full parts. Stops at an index with several candidates, since only the uploader can tell
- * which is correct.
+ * Returns the stored parts that follow each other from the start of the file. Stops at an offset with several
+ * candidates, since only the uploader can tell which is correct.
  */
-function fromStart(parts: readonly KnownPart[]): readonly KnownPart[] {
-  const end = parts.findIndex(
-    ({ index, size }, at) => index !== at || size !== PART_BYTES || parts[at + 1]?.index === at,
-  );
-  return end < 0 ? parts : parts.slice(0, end);
+function fromStart({ stored, rests = [] }: Upload): readonly Part[] {
+  const run: Part[] = [];
+  let end = 0;
+  for (const [at, part] of stored.entries()) {
+    if (part.offset < end) continue;
+    if (part.offset > end) break;
+    if (stored[at + 1]?.offset === end) return run;
+    run.push(part);
+    end += part.size;
+  }
+  const [rest, rival] = rests.filter(({ offset }) => offset === end);
+  return rest === undefined || rival !== undefined ? run : [...run, rest];
 }
 
-/** @throws ApiError `BAD_REQUEST` if a part before `from` is missing. */
-function partsBefore(known: readonly KnownPart[], from: number): readonly KnownPart[] {
-  const parts = fromStart(known);
-  const count = from / PART_BYTES;
-  if (Number.isInteger(count) && count <= parts.length) return parts.slice(0, count);
+/** Returns the stored parts that have the bytes before `from`. @throws ApiError `BAD_REQUEST` if some are missing. */
+function partsUpTo(upload: Upload, from: number): readonly Part[] {
+  const parts = fromStart(upload);
+  const received = bytesOf(parts) - (bytesOf(parts) % PART_BYTES);
+  if (from % PART_BYTES === 0 && from <= received) return parts.filter(({ offset }) => offset < from);
   throw new ApiError(
     'BAD_REQUEST',
-    `Content-Range: go on at a multiple of ${PART_BYTES} bytes, and at ${parts.length * PART_BYTES} at most.`,
+    `Content-Range: go on at a multiple of ${PART_BYTES} bytes, and at ${received} at most.`,
   );
-}
-
-/** Marks a promise's rejection as handled. A caller that awaits it still gets the error. */
-function quiet<T>(promise: Promise<T>): Promise<T> {
-  promise.catch(() => undefined);
-  return promise;
-}
-
-function nameOf({ index, hash }: Pick<KnownPart, 'index' | 'hash'>): string {
-  return `${index} ${hash.toString('base64url')}`;
 }
 
 function inMebibytes(bytes: number): number {

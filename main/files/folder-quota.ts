@@ -20,9 +20,9 @@ const LIMIT = v.object({ bytesMax: v.pipe(v.number(), v.integer(), v.minValue(0)
 
 export class FolderQuota {
   readonly #engine: PartsEngine;
-  readonly #parts: Pick<Parts, 'note' | 'noted'>;
+  readonly #parts: Pick<Parts, 'note' | 'reachableNote'>;
 
-  constructor(engine: PartsEngine, parts: Pick<Parts, 'note' | 'noted'>) {
+  constructor(engine: PartsEngine, parts: Pick<Parts, 'note' | 'reachableNote'>) {
     this.#engine = engine;
     this.#parts = parts;
   }
@@ -58,7 +58,7 @@ export class FolderQuota {
   }
 
   async #limitOf(bucket: string): Promise<number | null> {
-    const noted = v.safeParse(LIMIT, await this.#parts.noted(noteOf(bucket)));
+    const noted = v.safeParse(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts);
     return noted.success ? noted.output.bytesMax : null;
   }
 

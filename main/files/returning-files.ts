@@ -10,6 +10,8 @@
  */
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
+import { noteKey } from './chunked/notes.ts';
+import { Claims } from './equal/claims.ts';
 import { newId, startOfIds } from './file-ids.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
 import type { Parts } from './parts.ts';
@@ -24,6 +26,7 @@ interface Value {
 
 export class ImportedFiles {
   readonly #parts: Parts;
+  readonly #claims: Claims;
   readonly #dryRun: boolean;
   readonly #alone: Pick<UnreplicatedFiles, 'note'> | undefined;
   /** The chosen ids, by the id in the backup. */
@@ -35,6 +38,7 @@ export class ImportedFiles {
    */
   constructor(parts: Parts, dryRun: boolean, alone?: Pick<UnreplicatedFiles, 'note'>) {
     this.#parts = parts;
+    this.#claims = new Claims(parts);
     this.#dryRun = dryRun;
     this.#alone = alone;
   }
@@ -42,6 +46,10 @@ export class ImportedFiles {
   /** Stores a part from a backup. Parts are not counted separately in the report. */
   async restorePart(key: string, value: Uint8Array, contentType: string): Promise<void> {
     const [family = '', old = '', ...place] = key.split('/');
+    if (family === 'chunk' && !this.#dryRun) {
+      await this.#parts.note(noteKey(old, 'hold', place[0]), {});
+      await this.#parts.restore(key, value, contentType, this.#alone && (() => this.#noted(old)));
+    }
     // Skip the other metadata of the parts bucket, which exports from the first release contain.
     if (!FAMILIES.includes(family)) return;
     const id = await this.#idOf(old, key);
@@ -81,10 +89,10 @@ export class ImportedFiles {
 
   async #choose(old: string, part: string): Promise<string> {
     const start = startOfReturned(old);
-    const inUse = (await this.#parts.anyInUse(old)) ?? (await this.#parts.anyInUse(start));
-    const id = inUse ?? ((await this.#parts.isUnknown(old)) ? old : newId(start));
+    const inUse = (await this.#claims.anyInUse(old)) ?? (await this.#claims.anyInUse(start));
+    const id = inUse ?? ((await this.#claims.isUnknown(old)) ? old : newId(start));
     // Claim the parts now. If the manifest never arrives, the collector would otherwise not find them.
-    if (!this.#dryRun) await this.#parts.claim(id, { bucket: PARTS_BUCKET, key: part }, 'coming');
+    if (!this.#dryRun) await this.#claims.claim(id, { bucket: PARTS_BUCKET, key: part }, 'coming');
     return id;
   }
 }

@@ -72,9 +72,11 @@ export class UnreplicatedFiles {
   }
 
   async #isScarce(id: string): Promise<boolean> {
-    for (const part of (await this.#init.parts.known(id)).parts) {
-      const { needed, holders } = await this.#init.parts.copiesOf(id, part);
-      if (holders.length < needed) return true;
+    for (const format of [1, 2] as const) {
+      for (const { key } of (await this.#init.parts.known(id, format)).parts) {
+        const { needed, holders } = await this.#init.parts.copiesOf(key);
+        if (holders.length < needed) return true;
+      }
     }
     return false;
   }

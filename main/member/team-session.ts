@@ -51,6 +51,7 @@ export interface TeamSession extends TeamServices {
   readonly moves: MovePorts;
   readonly jobs: Jobs;
   readonly files: Files;
+  readonly collector: Pick<Collector, 'free'>;
   readonly level: TeamLevel;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
@@ -148,7 +149,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
-  const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce });
+  const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce, level });
   const moves = { ...movePortsOf(keepingFiles(engine, files)), self: identity.signer.member };
   const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
   const links = new Links({ engine, search });
@@ -204,6 +205,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     merging,
     moves,
     jobs,
+    collector,
     files,
     level,
     online: network?.online ?? Promise.resolve(),

@@ -245,7 +245,7 @@ function putBeside(later: Confirmation, earlier: Confirmation): void {
   later.beside = [...later.beside, ...earlier.beside, earlier.dot].filter((dot) => !covers(later.known, dot));
 }
 
-/** Counts all parts of a file as one item. */
+/** Counts all parts of a file as one item. Their keys begin with a kind and the file's id. */
 function itemOf({ bucket, key, id }: KeyRef): string {
-  return bucket === PARTS_BUCKET ? key.slice(0, key.lastIndexOf('/')) : id;
+  return bucket === PARTS_BUCKET ? key.split('/', 2).join('/') : id;
 }

@@ -67,16 +67,16 @@ export class FileTransfers {
     }
   }
 
-  /** Reports the contiguous parts that an upload has stored from the start. */
+  /** Reports the bytes that an upload has stored from the start. */
   async received(
     { bucket = '', key = '' }: Name,
     uploadId: string,
   ): Promise<{ readonly received: number; readonly partBytes: number; readonly hashes: readonly string[] }> {
-    const parts = await this.#dispatch.files().received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
+    const hashes = await this.#dispatch.files().received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
     return {
-      received: parts.length * PART_BYTES,
+      received: hashes.length * PART_BYTES,
       partBytes: PART_BYTES,
-      hashes: parts.map(({ hash }) => hash.toString('base64url')),
+      hashes: hashes.map((hash) => hash.toString('base64url')),
     };
   }
 

@@ -2,9 +2,9 @@
  * Uploads a file to a key: a small file as a value, a larger file in parts. Parts from an earlier attempt are not sent
  * again, even if that attempt came from another window or member, or preceded a restart.
  */
-import type { Api, KeyName, WriteResult } from '../../../main/contract/index.ts';
+import type { Api, FileBegun, KeyName, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { eachLimit } from '../../../main/shared/each-limit.ts';
+import { firstPartSize, PART_BYTES_MAX } from '../../../main/shared/content-cut.ts';
 import { readTarget } from '../../client/reading.ts';
 import { toBase64 } from '../../client/base64.ts';
 import { t } from './messages.ts';
@@ -46,26 +46,47 @@ export async function sendFile(
     return api.put({ ...value, fallback: true });
   }
   const uploadId = uploadIdOf(file);
-  const { fileId, partBytes, parts } = await api.beginFile({ ...name, uploadId, size: file.size });
-  const upload = { uploadId, fileId };
+  const begun = await api.beginFile({ ...name, uploadId, size: file.size, cutsByContent: true });
+  const { fileId, generation, parts } = begun;
+  const upload = { uploadId, fileId, ...(generation !== undefined && { generation }) };
   const there = new Set(parts.map(({ index, hash }) => `${index} ${hash}`));
-  const begun = new Set(parts.map(({ index }) => index));
+  const known = new Set(parts.map(({ index }) => index));
   const hashes: string[] = [];
+  const sizes: number[] = [];
+  const unsent = partsOf(file, begun);
   let sent = 0;
-  const send = async (index: number): Promise<void> => {
-    signal?.throwIfAborted();
-    const bytes = await bytesOf(file.slice(index * partBytes, (index + 1) * partBytes));
-    const hash = begun.has(index) ? await hashOf(bytes) : undefined;
-    const isThere = hash !== undefined && there.has(`${index} ${hash}`);
-    hashes[index] = isThere
-      ? hash
-      : (await api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), fallback: true })).hash;
-    onProgress((sent += bytes.length));
+  const sendRest = async (): Promise<void> => {
+    for await (const { index, bytes } of unsent) {
+      signal?.throwIfAborted();
+      const at = sizes.push(bytes.length) - 1;
+      const hash = known.has(index) ? await hashOf(bytes) : undefined;
+      const isThere = hash !== undefined && there.has(`${index} ${hash}`);
+      hashes[at] = isThere
+        ? hash
+        : (await api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), fallback: true })).hash;
+      onProgress((sent += bytes.length));
+    }
   };
-  await eachLimit(Array(Math.ceil(file.size / partBytes)).keys(), PARTS_AT_ONCE, send);
+  // The loops share one generator, which a failure in any of them closes.
+  await Promise.all(Array.from({ length: PARTS_AT_ONCE }, sendRest));
   signal?.throwIfAborted();
-  const record = { ...write, ...(await overDeletion(api, name)), ...upload, size: file.size, hashes };
+  const record = { ...write, ...(await overDeletion(api, name)), ...upload, size: file.size, hashes, sizes };
   return api.putFile({ ...record, fallback: true });
+}
+
+/** Cuts a file as the member asks. `index` is the value for `putPart`. */
+async function* partsOf(
+  file: Blob,
+  { generation, partBytes }: FileBegun,
+): AsyncGenerator<{ readonly index: number; readonly bytes: Uint8Array<ArrayBuffer> }, void> {
+  const isEqual = generation === undefined;
+  for (let offset = 0; offset < file.size;) {
+    const ahead = await bytesOf(file.slice(offset, offset + (isEqual ? partBytes : PART_BYTES_MAX)));
+    if (ahead.length === 0) throw new Error(t('sourceUnreadable'));
+    const bytes = isEqual ? ahead : ahead.subarray(0, firstPartSize(ahead));
+    yield { index: isEqual ? offset / partBytes : offset, bytes };
+    offset += bytes.length;
+  }
 }
 
 /**

@@ -8,6 +8,7 @@ import type { ApiError } from '../../../../main/contract/api-error.ts';
 import type { WriteResult } from '../../../../main/contract/index.ts';
 import { importLines } from '../../../../main/backup/transfer-import.ts';
 import { Collector } from '../../../../main/files/collector.ts';
+import { Claims } from '../../../../main/files/equal/claims.ts';
 import { Files, type EncodedManifest, type Incoming } from '../../../../main/files/files.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
 import { UnreplicatedFiles, type ScarceInit } from '../../../../main/files/unreplicated-files.ts';
@@ -55,8 +56,13 @@ async function storeHere(team: SmallTeam, scarce: UnreplicatedFiles | undefined)
   });
   const body = bodyOf('ab');
   await files.begin(NAME, 'lift', body.length);
-  for (const [index, from] of [0, PART_BYTES].entries())
-    await files.storePart(NAME, { uploadId: 'lift', index, bytes: body.subarray(from, from + PART_BYTES), w: 'any' });
+  for (const from of [0, PART_BYTES])
+    await files.storePart(NAME, {
+      uploadId: 'lift',
+      offset: from,
+      bytes: body.subarray(from, from + PART_BYTES),
+      w: 'any',
+    });
 }
 
 /** An engine whose only member is assigned every file. */
@@ -224,7 +230,7 @@ test('FI-10 a note dated years ahead does not delay freeing file parts', async (
   const { id } = manifestOf(await store(files, 'ab'));
   const rightMs = team.wallMs;
   team.wallMs += 9_000 * 24 * HOUR_MS;
-  await files.parts.claim(id, NAME, 'unused');
+  await new Claims(files.parts).claim(id, NAME, 'unused');
   team.wallMs = rightMs;
   await sweep(team, files, engineOf(team));
   assert.equal(team.partsAt('a').length, 2, 'it is noted anew');
@@ -237,7 +243,7 @@ test('FI-4 a resumed upload needs space only for the remainder', async () => {
   const size = 3 * PART_BYTES;
   await store(filesOf(team), 'ab');
   await store(filesOf(team, PART_BYTES), 'abc', { size });
-  assert.equal((await filesOf(team, 0).begin(NAME, 'lift', size)).parts.length, 3);
+  assert.equal((await filesOf(team, 0).begin(NAME, 'lift', size)).stored.length, 3);
   await assert.rejects(filesOf(team, PART_BYTES).begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
 });
 
@@ -245,7 +251,7 @@ test('FI-12 an upload continues without a file id', async () => {
   const files = filesOf(new SmallTeam('a'));
   const size = PART_BYTES;
   const { id } = await files.begin(NAME, 'lift', size);
-  const hash = await files.storePart(NAME, { uploadId: 'lift', index: 0, bytes: bodyOf('a') });
+  const hash = await files.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
   const record = { uploadId: 'lift', size, contentType: 'video/x', hashes: [hash] };
   const manifest = manifestOf(await files.recordOf(NAME, record));
   assert.equal(manifest.id, id);
@@ -275,7 +281,7 @@ test('FI-10 a file that gains a reference during a sweep is kept', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const record = await store(files, 'abc');
-  await files.parts.claim(manifestOf(record).id, NAME, 'unused');
+  await new Claims(files.parts).claim(manifestOf(record).id, NAME, 'unused');
   team.before = async ({ kind }) => {
     if (kind === 'buckets') await team.engine.execute({ kind: 'put', ...NAME, ...record });
     return undefined;
@@ -300,7 +306,7 @@ async function keptWhileFreed(
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const manifest = manifestOf(await store(files, 'abc'));
-  await files.parts.claim(manifest.id, NAME, 'unused');
+  await new Claims(files.parts).claim(manifest.id, NAME, 'unused');
   let keeping: Promise<boolean> | undefined;
   const keep = (): Promise<boolean> =>
     files
@@ -315,7 +321,7 @@ async function keptWhileFreed(
     await Promise.race([keeping, setImmediate()]);
     return undefined;
   };
-  await files.parts.drop(manifest.id);
+  await new Claims(files.parts).drop(manifest.id);
   return { isThere: (await keeping) ?? assert.fail('nothing was freed'), parts: team.partsAt('a').length };
 }
 
@@ -331,7 +337,8 @@ test('FI-10 an unreadable file does not block the sweep', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
-  for (const name of names) await files.parts.claim(manifestOf(await store(files, 'a', name)).id, name, 'unused');
+  for (const name of names)
+    await new Claims(files.parts).claim(manifestOf(await store(files, 'a', name)).id, name, 'unused');
   const ids = [...new Set(team.partsAt('a').map((key) => key.split('/')[1]))];
   let refused: string | undefined;
   team.before = (command) => {
@@ -353,19 +360,19 @@ test('FI-10 an interrupted deletion is resumed', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'abc'));
-  await files.parts.claim(id, NAME, 'unused');
+  await new Claims(files.parts).claim(id, NAME, 'unused');
   let deletions = 0;
   team.before = (command) => {
     if (command.kind !== 'put' || command.value !== undefined) return undefined;
     deletions += 1;
     return deletions > 2 ? { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } : undefined;
   };
-  await assert.rejects(files.parts.drop(id), { code: 'QUORUM_UNREACHABLE' });
+  await assert.rejects(new Claims(files.parts).drop(id), { code: 'QUORUM_UNREACHABLE' });
   assert.equal(team.partsAt('a').length, 1);
   team.before = () => undefined;
   await sweep(team, files, engineOf(team));
   assert.deepEqual(team.partsAt('a'), []);
-  assert.deepEqual(await files.parts.owners(id), []);
+  assert.deepEqual(await new Claims(files.parts).owners(id), []);
 });
 
 test('FI-10 a deletion interrupted at its end leaves no note behind', async () => {
@@ -374,7 +381,7 @@ test('FI-10 a deletion interrupted at its end leaves no note behind', async () =
   // This key's claim sorts before the deletion note.
   const name = { ...NAME, key: 'door.mkv' };
   const { id } = manifestOf(await store(files, 'x', name));
-  await files.parts.claim(id, name, 'unused');
+  await new Claims(files.parts).claim(id, name, 'unused');
   let deletions = 0;
   const notesLeft = async (breaksAt: number): Promise<readonly string[]> => {
     team.before = (command) => {
@@ -382,7 +389,7 @@ test('FI-10 a deletion interrupted at its end leaves no note behind', async () =
       if (isNote) deletions += 1;
       return isNote && deletions >= breaksAt ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 } : undefined;
     };
-    await files.parts.drop(id).catch(() => undefined);
+    await new Claims(files.parts).drop(id).catch(() => undefined);
     const listed = await team.engine.execute({ kind: 'list', bucket: PARTS_BUCKET, prefix: `file/${id}/`, limit: 10 });
     return listed.kind === 'listed' ? listed.entries.map(({ key }) => key) : assert.fail(listed.kind);
   };
@@ -393,7 +400,7 @@ test('FI-10 a deletion interrupted at its end leaves no note behind', async () =
 test('FI-10 freeing file parts does not need all devices online at once', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
-  await files.parts.claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+  await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
   const sweepWithout = async (name: string): Promise<number> => {
     for (const device of team.devices) device.isOn = device.name !== name;
     await sweep(team, files, engineOf(team));
@@ -414,7 +421,7 @@ test('FI-10 an offline leaving device still blocks freeing file parts', async ()
   ] as const) {
     const team = new SmallTeam('a');
     const files = filesOf(team);
-    await files.parts.claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+    await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
     const here = engineOf(team);
     const members = [...here.members(), { record: { member: 'b', status }, liveness: 'down' }];
     const engine = { ...here, members: () => members } as unknown as Engine;
@@ -430,10 +437,10 @@ test('FI-10 a file added again on an offline device is kept', async () => {
     for (const device of team.devices) device.isOn = names.includes(device.name);
   };
   const first = manifestOf(await store(files, 'ab'));
-  await files.parts.claim(first.id, NAME, 'kept');
+  await new Claims(files.parts).claim(first.id, NAME, 'kept');
   await sweep(team, files, engineOf(team));
   assert.deepEqual(
-    (await files.parts.owners(first.id)).map(({ state }) => state),
+    (await new Claims(files.parts).owners(first.id)).map(({ state }) => state),
     ['unused'],
   );
 
@@ -465,7 +472,7 @@ test('FI-10 a file imported offline survives when other devices free its parts',
   const record = await store(files, 'ab');
   const first = manifestOf(record);
   const backup = await backupOf(team, record);
-  await files.parts.claim(first.id, NAME, 'kept');
+  await new Claims(files.parts).claim(first.id, NAME, 'kept');
   await sweep(team, files, engineOf(team));
 
   only('c', 'd');
@@ -484,7 +491,7 @@ test('FI-10 a file imported offline survives when other devices free its parts',
   only('a', 'b', 'c', 'd');
   assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
   await sweep(team, files, engineOf(team));
-  assert.deepEqual(await files.parts.owners(first.id), [], 'nothing of the old id is left');
+  assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'nothing of the old id is left');
   const rehearsed = await importLines(engineOf(team), Readable.from(backup), { dryRun: true });
   assert.deepEqual([rehearsed.written, rehearsed.present], [0, 1]);
   const parts = team.partsAt('a');

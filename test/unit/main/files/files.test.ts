@@ -17,9 +17,11 @@ import { PART_BYTES } from '../../../../main/formats/manifest.ts';
 import { startMember, type Member } from '../../../../main/member/member.ts';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 import { PARTS_BUCKET } from '../../../../p2p/index.ts';
+import { partsOf } from './manifests.ts';
 import { ask, LAUNCHER, until, type Answer } from '../../../cluster/member-harness.ts';
 
 const BYTES = randomBytes(2 * PART_BYTES + 1_000);
+const PARTS = partsOf(BYTES).length;
 const HOUR_MS = 3_600_000;
 const KEYS = '/v1/buckets/manuals/keys';
 
@@ -72,7 +74,7 @@ const put = (key: string, body: Uint8Array, headers: Headers = {}): Promise<Answ
 const engine = () => member.dispatch.engine();
 
 async function storedParts(): Promise<readonly string[]> {
-  const listed = await engine().execute({ kind: 'list', bucket: PARTS_BUCKET, prefix: 'part/', limit: 1_000 });
+  const listed = await engine().execute({ kind: 'list', bucket: PARTS_BUCKET, prefix: 'chunk/', limit: 1_000 });
   assert.ok(listed.kind === 'listed');
   return listed.entries.map(({ key }) => key);
 }
@@ -258,6 +260,7 @@ test('FI-9 a copied manifest is the same file', async () => {
 test('FI-11 an export holds and restores the parts of files', async () => {
   const lines: string[] = [];
   for await (const { text } of exportLines(engine(), 'manuals')) lines.push(text);
+  await collect();
   const before = await storedParts();
   const contexts = new Map<string, string>();
   for (const key of ['lift.pdf', 'copy.pdf', 'chunked.pdf', 'broken.pdf', 'two.pdf', 'scan.tiff', 'piped']) {
@@ -287,7 +290,7 @@ test('FI-11 an export holds and restores the parts of files', async () => {
   assert.deepEqual([report.failures, report.written], [0, 1], JSON.stringify(report));
   assert.ok((await http('GET', '/v1/buckets/again/keys/lift.pdf')).bytes.equals(BYTES));
   await collect(32 * 24 * HOUR_MS);
-  assert.equal((await storedParts()).length, 3, 'parts that came back for keys without them are freed');
+  assert.equal((await storedParts()).length, PARTS, 'parts that came back for keys without them are freed');
 });
 
 test('FI-11 a file without its parts is not imported', async () => {
@@ -319,9 +322,10 @@ test('FI-3 an abandoned upload’s parts are deleted after a month', async () =>
     ),
     { code: 'BAD_REQUEST' },
   );
-  assert.equal(await left(), 3);
+  const stored = await left();
+  assert.ok(stored > 0);
   await collect(29 * 24 * HOUR_MS);
-  assert.equal(await left(), 3);
+  assert.equal(await left(), stored);
   await collect(31 * 24 * HOUR_MS);
   assert.equal(await left(), 0);
 });
@@ -345,7 +349,7 @@ test('FI-21 a folder accepts files up to its quota', async () => {
     bytes: 2 * size,
     bytesMax: 2 * size,
   });
-  assert.equal((await storedParts()).length - before.length, 9, 'nothing of what was refused');
+  assert.equal((await storedParts()).length - before.length, 2 * PARTS, 'nothing of what was refused');
   await http('PUT', `${folder}/files`, {}, Buffer.from('{"bytesMax":null}'));
   assert.equal((await send('d')).status, 200);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { cutInParts } from '../../../../main/files/cut.ts';
+import { cutInParts, EQUAL_CUT } from '../../../../main/files/cut.ts';
 import {
   decodeManifest,
   encodeManifest,
@@ -98,7 +98,7 @@ test('FI-1 a stream is cut into parts of one size', async () => {
         const body = (async function* () {
           for (const piece of pieces) yield await Promise.resolve(Buffer.from(piece));
         })();
-        for await (const part of cutInParts(body, partBytes)) parts.push(part);
+        for await (const part of cutInParts(body, { ...EQUAL_CUT, bytesMax: partBytes })) parts.push(Buffer.from(part));
         assert.deepEqual(Buffer.concat(parts), Buffer.concat(pieces));
         assert.ok(parts.every((part, at) => part.length === partBytes || (at === parts.length - 1 && part.length > 0)));
       },

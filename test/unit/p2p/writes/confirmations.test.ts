@@ -260,7 +260,7 @@ test("FI-7 a file's unconfirmed parts count once, and get no hints", () => {
   const { ada, put, counts, crash, back } = team();
   crash('ben', 'cleo');
   for (const part of ['00000', '00001', '00002'])
-    assert.equal(put(`part/film/${part}`, { bucket: PARTS_BUCKET, w: 'any' }).kind, 'written');
+    assert.equal(put(`part/film/${part}/hash`, { bucket: PARTS_BUCKET, w: 'any' }).kind, 'written');
   assert.deepEqual(counts(), [0, 1, 1]);
   assert.equal(hintBytesOf(ada.disk.hints), 0);
   back('ben');

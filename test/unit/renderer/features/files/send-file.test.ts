@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import type { KeyName, Params, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
 import { attachFile } from '../../../../../renderer/features/files/attach.ts';
 import { fetchFile } from '../../../../../renderer/features/files/fetch-file.ts';
 import { sendFile } from '../../../../../renderer/features/files/send-file.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
+import { partsOf } from '../../../main/files/manifests.ts';
 
 Object.assign(globalThis, { isSecureContext: true });
 
@@ -21,6 +22,7 @@ class Member {
   readonly sent: number[] = [];
   readonly puts: Params<'put'>[] = [];
   isAlone = false;
+  generation: string | undefined;
   file: Params<'putFile'> | undefined;
   keysThere: readonly string[] = [];
 
@@ -37,6 +39,7 @@ class Member {
     beginFile: () =>
       Promise.resolve({
         fileId: 'f',
+        generation: this.generation,
         partBytes: PART_BYTES,
         parts: [...this.parts].map(([index, bytes]) => ({ index, hash: hashOf(bytes) })),
       }),
@@ -84,6 +87,17 @@ test('FI-12 a window sends a file’s missing parts only', async () => {
   member.parts.set(2, Buffer.from('other'));
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' });
   assert.deepEqual(member.sent.toSorted(), [1, 2]);
+});
+
+test('FI-30 a window cuts by content if the member asks for it', async () => {
+  const member = new Member();
+  member.generation = 'g';
+  const bytes = randomBytes(3_000_000);
+  const parts = partsOf(bytes);
+  await sendFile(member.api, { name: NAME, file: fileOf(bytes), contentType: 'application/pdf' });
+  const { generation, sizes, hashes } = member.file ?? {};
+  assert.deepEqual([generation, sizes, hashes], ['g', parts.map(({ length }) => length), parts.map(hashOf)]);
+  for (const [offset, part] of member.parts) assert.ok(part.equals(bytes.subarray(offset, offset + part.length)));
 });
 
 test('FI-12 a phone without crypto.subtle also sends only the missing parts', async (context) => {

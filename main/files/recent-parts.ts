@@ -1,0 +1,21 @@
+/** Keeps the parts that were read last in memory, so that adjacent ranges share one read. */
+
+const PARTS_MAX = 8;
+const KEPT_MS = 2_000;
+
+export class RecentParts {
+  readonly #parts = new Map<string, Promise<Buffer>>();
+
+  /** Returns the part with this key, and calls `read` unless it is being read or has just been. */
+  get(key: string, read: () => Promise<Buffer>): Promise<Buffer> {
+    const known = this.#parts.get(key);
+    if (known !== undefined) return known;
+    const [oldest] = this.#parts.keys();
+    if (this.#parts.size >= PARTS_MAX && oldest !== undefined) this.#parts.delete(oldest);
+    const part = read();
+    this.#parts.set(key, part);
+    const forget = (): void => void this.#parts.delete(key);
+    part.then(() => setTimeout(forget, KEPT_MS).unref(), forget);
+    return part;
+  }
+}
