@@ -28,6 +28,7 @@ const LAYERS = {
     ['links', 'records'],
     ['history'],
     ['backup', 'jobs', 'sheets', 'status'],
+    ['editing'],
     ['api'],
     ['member'],
     ['cli'],
@@ -183,7 +184,7 @@ module.exports = {
     forbid(
       'disk-and-network',
       'Features reach the disk and the network through the engine.',
-      { path: '^main/', pathNot: anyOf('main', ['member', 'device', 'engine', 'team', 'backup']) },
+      { path: '^main/', pathNot: anyOf('main', ['member', 'device', 'engine', 'team', 'backup', 'editing']) },
       { path: '^(storage|p2p/libp2p)/' },
     ),
 

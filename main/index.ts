@@ -27,6 +27,7 @@ import { exitLikeNode } from './desktop/node-exit.ts';
 import { keepForGood, sweepCopies } from './desktop/opened-copies.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
 import { quitPage, RETRY_URL, safeModePage, SHOW_DATA_URL, unlockPage } from './desktop/pages.ts';
+import { isWorkingCopy, openWithProgram, type Programs } from './desktop/programs.ts';
 import { Quitting } from './desktop/quitting.ts';
 import { type Downloads, handleDownloads } from './desktop/downloads.ts';
 import { ShellLog } from './desktop/log-file.ts';
@@ -50,11 +51,15 @@ import { translate } from './shared/i18n/translator.ts';
 
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;
+const PROGRAMS: Programs = {
+  open: (path) => shell.openPath(path),
+  showInFolder: (path) => shell.showItemInFolder(path),
+};
 
 /** Owns the window and the member process, and connects them. */
 class Desktop {
   readonly #launch: Launch;
-  /** Folder of the copies that are opened with other programs. */
+  /** Folder of the read-only copies that are opened with other programs. */
   readonly #copies: string;
   readonly #log: ShellLog;
   readonly #host: MemberHost<MessagePortMain>;
@@ -126,11 +131,7 @@ class Desktop {
       errorAt: (url) => teamFiles.errorAt(url),
       onProgress: (progress) => this.#toPage('ringleaf-desktop-saving', progress),
       onEnd: (saved) => this.#toPage('ringleaf-desktop-saved', saved),
-      opening: {
-        folder: this.#copies,
-        open: (path) => shell.openPath(path),
-        showInFolder: (path) => shell.showItemInFolder(path),
-      },
+      opening: { folder: this.#copies, ...PROGRAMS },
     });
     this.#saving = saving;
     serveApp(session.defaultSession, {
@@ -150,6 +151,10 @@ class Desktop {
     ipcMain.on('ringleaf-desktop-ask', (event, raw: unknown) => {
       const request = this.#isFromPage(event) ? pageRequestOf(raw) : null;
       if (request?.type === 'open-file') saving.opens(request.url);
+      if (request?.type === 'working-copy' && isWorkingCopy(request.path, this.#launch.dataDir)) {
+        if (request.action === 'open') void openWithProgram(request.path, PROGRAMS);
+        else PROGRAMS.showInFolder(request.path);
+      }
       if (request?.type === 'stop-file') saving.stop(request.url);
       if (request?.type === 'adding') this.#isAdding = request.isAdding;
       if (request?.type === 'go-menu') {

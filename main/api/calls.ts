@@ -2,6 +2,7 @@
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
 import type { CallName } from '../contract/index.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
+import { EDITING_CALLS, type EditingHost } from '../editing/calls.ts';
 import type { Call } from '../engine/call.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
@@ -16,6 +17,7 @@ import { TEAM_CALLS, type TeamHost } from '../team/calls.ts';
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
 export type CallHost = BackupHost &
   DeviceHost &
+  EditingHost &
   FilesHost &
   LinksHost &
   JobsHost &
@@ -30,6 +32,7 @@ const DECLARED = {
   ...HISTORY_CALLS,
   ...JOB_CALLS,
   ...FILE_CALLS,
+  ...EDITING_CALLS,
   ...SEARCH_CALLS,
   ...LINK_CALLS,
   ...BACKUP_CALLS,

@@ -99,6 +99,7 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
   const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
   const stopDoor = backend.onDoor(() => handler({ type: 'door' }));
   const stopPhones = backend.phones.onChange(() => handler({ type: 'phones' }));
+  const stopEdits = backend.editing.onChange((failed) => handler({ type: 'edits', failed }));
   const stopTeam = backend.onTeam(() => {
     // Each team has its own engine.
     stopNotices?.();
@@ -110,6 +111,7 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     stopDoor();
     stopActivity();
     stopPhones();
+    stopEdits();
     stopNotices?.();
   };
 }

@@ -47,6 +47,15 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   duplicate: { words: 'BUCKET KEY', does: 'copy a key to an unused name beside it' },
   'del-all': { words: 'BUCKET PREFIX', does: 'delete every key that starts with PREFIX' },
   jobs: { words: '[stop|undo] [JOB]', does: 'list the jobs of mv and del-all, or stop or undo one' },
+  edit: {
+    words: 'BUCKET KEY',
+    does: 'print the path of a working copy; each save becomes a new version',
+    more: `The member stores the saves, also after this command has ended:
+  soffice "$(ringleaf edit files Budget.xlsx)"`,
+  },
+  edits: { words: '', does: 'list the working copies on this device' },
+  'edit-done': { words: 'BUCKET KEY', does: 'store the last save, and delete the working copy' },
+  'keep-both': { words: 'BUCKET KEY DOT', does: 'keep the sibling DOT, and give each other one a key of its own' },
   resolve: {
     words: 'BUCKET KEY [VALUE]',
     does: 'replace all siblings by one value',

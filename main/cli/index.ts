@@ -9,6 +9,7 @@ type Command = (call: Invocation) => Promise<ExitCode>;
 const keys = () => import('./key-commands.ts');
 const team = () => import('./team-commands.ts');
 const moving = () => import('./job-commands.ts');
+const editing = () => import('./editing-commands.ts');
 const linking = () => import('./link-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
@@ -25,6 +26,10 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   duplicate: async () => (await moving()).duplicate,
   'del-all': async () => (await moving()).deleteAll,
   jobs: async () => (await moving()).jobs,
+  edit: async () => (await editing()).edit,
+  edits: async () => (await editing()).edits,
+  'edit-done': async () => (await editing()).editDone,
+  'keep-both': async () => (await editing()).keepBoth,
   resolve: async () => (await keys()).resolve,
   history: async () => (await keys()).history,
   restore: async () => (await keys()).restore,

@@ -5,13 +5,14 @@ import type { Phrase } from './phrase.ts';
  * machines if there are fewer.
  * - `safe`: all writes are replicated, and no hints are queued.
  * - `covered`: all writes are replicated, but hints for offline members are queued.
- * - `saving`: some writes are being replicated.
+ * - `saving`: some writes are being replicated, or a saved working copy is being stored.
  * - `waiting`: some writes are on too few machines, or all other members are still joining.
  * - `here-only`: some writes are on no other machine.
  * - `alone`: this device is the only member, or is in no team.
+ * - `unstored`: a program has saved a working copy, and storing that save has failed.
  * - `read-only`: the disk rejects writes.
  */
-export type ClosingVerdict = 'safe' | 'covered' | 'saving' | 'waiting' | 'here-only' | 'alone' | 'read-only';
+export type ClosingVerdict = 'safe' | 'covered' | 'saving' | 'waiting' | 'here-only' | 'alone' | 'unstored' | 'read-only';
 
 export interface Closing {
   readonly verdict: ClosingVerdict;

@@ -30,7 +30,9 @@ export type DesktopRequest =
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** Reports whether the page has typing that is not saved. */
   | { readonly type: 'typing'; readonly isUnsaved: boolean }
-  /** Opens the next download of this URL with its default program. The app replies with its state. */
+  /** Opens a working copy with its default program, or shows it in its folder. */
+  | { readonly type: 'working-copy'; readonly path: string; readonly action: 'open' | 'show' }
+  /** Opens the next download of this URL read-only with its default program. The app replies with its state. */
   | { readonly type: 'open-file'; readonly url: string }
   /** Cancels the download of this URL. */
   | { readonly type: 'stop-file'; readonly url: string }

@@ -4,12 +4,13 @@
  */
 import type { BackupCalls } from './backup.ts';
 import type { DeviceCalls } from './device.ts';
+import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { LinkCalls } from './links.ts';
 import type { Job, MoveCalls } from './moves.ts';
-import type { CopyInfo, MergingKey, RecordCalls } from './records.ts';
+import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
 import type { StatusCalls } from './status.ts';
@@ -20,6 +21,7 @@ export type * from './activity.ts';
 export type * from './backup.ts';
 export type * from './closing.ts';
 export type * from './device.ts';
+export type * from './editing.ts';
 export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
@@ -41,6 +43,7 @@ export type Calls = RecordCalls &
   HistoryCalls &
   MoveCalls &
   FileCalls &
+  EditingCalls &
   SearchCalls &
   LinkCalls &
   BackupCalls &
@@ -76,6 +79,8 @@ export type ApiEvent =
       TypingWindow,
       'unsaved'
     >)
+  /** The result of `edits` changed. `failed` names the keys whose save has just failed. */
+  | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
   /** A member joined, left, went offline or came back. */

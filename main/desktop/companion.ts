@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
 import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/desktop.ts';
 import type { Launch } from './launch.ts';
-import { type ConflictKey, notificationText } from './conflict-notifications.ts';
+import { type NotificationText, notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { MemberWatch } from './member-watch.ts';
@@ -47,7 +47,11 @@ export class Companion {
   constructor(parts: CompanionParts) {
     this.#parts = parts;
     this.#settings = new SettingsFile(join(parts.launch.dataDir, 'desktop.json'));
-    this.watch = new MemberWatch({ onFacts: () => this.#drawTray(), onConflicts: (keys) => this.#notify(keys) });
+    this.watch = new MemberWatch({
+      onFacts: () => this.#drawTray(),
+      onConflicts: (keys) => this.#notify(notificationText(keys, this.#settings.now.keyNames)),
+      onUnstored: (name) => this.#notify(unstoredText(name, this.#settings.now.keyNames)),
+    });
   }
 
   get hasTray(): boolean {
@@ -206,10 +210,8 @@ export class Companion {
     if (action === 'quit') this.#parts.onQuit();
   }
 
-  #notify(keys: readonly ConflictKey[]): void {
-    const { notifications, keyNames } = this.#settings.now;
-    if (!notifications || !Notification.isSupported()) return;
-    const { title, body, route } = notificationText(keys, keyNames);
+  #notify({ title, body, route }: NotificationText): void {
+    if (!this.#settings.now.notifications || !Notification.isSupported()) return;
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#parts.onOpen(route));
     // On macOS, every notification of an unsigned app fails.

@@ -110,6 +110,15 @@ export function notificationText(keys: readonly ConflictKey[], showNames: boolea
   return { title, body: [...named, ...more].join('\n'), route };
 }
 
+/** Reports a save that could not be stored. The user is in another program and would not see the window. */
+export function unstoredText({ bucket, key }: ConflictKey, showNames: boolean): NotificationText {
+  return {
+    title: t('unstoredTitle'),
+    body: showNames ? shortened(`${bucket} / ${key}`) : t('unstoredBody'),
+    route: `#/keys/${encodeURIComponent(bucket)}/${encodeURIComponent(key)}`,
+  };
+}
+
 function shortened(name: string): string {
   const chars = [...name];
   return chars.length <= NAME_CHARS_MAX ? name : `${chars.slice(0, NAME_CHARS_MAX - 1).join('')}…`;

@@ -36,6 +36,8 @@ const LOOKUPS_MAX = 16;
 export interface MemberWatchParts {
   readonly onFacts: (facts: DesktopFacts) => void;
   readonly onConflicts: (keys: readonly ConflictKey[]) => void;
+  /** Called when the member could not store a save of a working copy. */
+  readonly onUnstored: (key: ConflictKey) => void;
 }
 
 export class MemberWatch {
@@ -92,6 +94,7 @@ export class MemberWatch {
     )
       return;
     if (event.type === 'conflict') void this.#onConflict(event);
+    if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
     this.#refreshSoon();
   }

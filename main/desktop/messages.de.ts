@@ -94,6 +94,8 @@ export default {
       [one] Ein Eintrag wurde von zwei Personen geändert
      *[other] { $count } Einträge wurden von zwei Personen geändert
     }`,
+    unstoredTitle: 'Ihr letzter Stand ist nicht übernommen',
+    unstoredBody: 'Öffnen Sie Ringleaf, um den Grund zu sehen.',
     conflictBody: 'Öffnen Sie Ringleaf zum Zusammenführen.',
     conflictMore: 'und { $count } weitere',
     notificationFailed: 'Das System hat eine Benachrichtigung nicht angezeigt.',

@@ -92,6 +92,8 @@ export const t = translator('desktop', {
     [one] A record was changed by two people
    *[other] { $count } records were changed by two people
   }`,
+  unstoredTitle: 'Your last save is not stored',
+  unstoredBody: 'Open Ringleaf to see why.',
   conflictBody: 'Open Ringleaf to merge.',
   conflictMore: 'and { $count } more',
   notificationFailed: 'The system did not show a notification.',

@@ -1,5 +1,5 @@
 /**
- * Temporary copies of team files, opened with the system's programs.
+ * Temporary read-only copies of versions that cannot be edited, such as one side of a conflict.
  *
  * Each copy has its own folder, so that it keeps its name. A marker file beside the folder holds `WRITING` until the
  * copy is complete, and then its SHA-256. A sweep deletes only copies that the marker proves incomplete or unchanged.
@@ -7,27 +7,19 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { chmod, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
-import { dirname, extname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { openWithProgram, type Programs } from './programs.ts';
 import { readTextOrEmpty } from './small-files.ts';
 
-/** Documents, images, audio and video. Other files could be executable, so they are only revealed in their folder. */
-const OPENED = new Set(
-  '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(
-    ' ',
-  ),
-);
 const READ_ONLY = 0o444;
 const WRITING = 'writing';
 /** Lock files of editors and metadata of file managers. */
 const HIDDEN = /^(?:\.|~\$)/;
 
-export interface OpeningParts {
+export interface OpeningParts extends Programs {
   /** A folder used only for this app instance's copies. */
   readonly folder: string;
-  /** Starts the program. @returns the error message, or an empty string. */
-  readonly open: (path: string) => Promise<string>;
-  readonly showInFolder: (path: string) => void;
 }
 
 /** Creates the folder for a copy and returns the copy's path. */
@@ -39,10 +31,10 @@ export function reserveCopyPath(name: string, { folder }: Pick<OpeningParts, 'fo
 }
 
 /** Makes the copy read-only before opening it, because changes to it do not reach the team. */
-export async function openCopy(path: string, { open, showInFolder }: OpeningParts): Promise<void> {
+export async function openCopy(path: string, programs: Programs): Promise<void> {
   await chmod(path, READ_ONLY);
   await writeFile(markerOf(dirname(path)), await hashOf(path), { flush: true });
-  if (!OPENED.has(extname(path).toLowerCase()) || (await open(path)) !== '') showInFolder(path);
+  await openWithProgram(path, programs);
 }
 
 /**

@@ -26,6 +26,7 @@ const goMenuEntry = v.strictObject({
 const requestSchema = v.variant('type', [
   v.strictObject({ type: v.picklist(['state', 'save-diagnostics', 'show-log']) }),
   v.strictObject({ type: v.picklist(['open-file', 'stop-file']), url: fileUrl }),
+  v.strictObject({ type: v.literal('working-copy'), path: v.string(), action: v.picklist(['open', 'show']) }),
   v.strictObject({ type: v.literal('adding'), isAdding: v.boolean() }),
   v.strictObject({ type: v.literal('typing'), isUnsaved: v.boolean() }),
   v.strictObject({ type: v.literal('language'), choice: v.custom<string>(isLanguageChoice) }),

@@ -1,5 +1,6 @@
 /** Infers a content type from the extension of a key or file name. */
 import { isUtf8 } from 'node:buffer';
+import { essenceOf } from '../shared/content-type.ts';
 import { detectUtf16 } from './charset.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -53,4 +54,16 @@ export function typeOfName(name: string, value: Uint8Array | undefined): string 
   return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && detectUtf16(value) === undefined
     ? `${type}; charset=utf-8`
     : type;
+}
+
+/** The usual extension of a content type, with its dot; empty if the type is unknown. */
+export function extensionOfType(contentType: string): string {
+  const [extension] = Object.entries(TYPES).find(([, type]) => type === essenceOf(contentType)) ?? [];
+  return extension === undefined ? '' : `.${extension}`;
+}
+
+/** Splits `Plan.md` into `Plan` and `.md`. */
+export function splitExtension(name: string): readonly [stem: string, extension: string] {
+  const extension = /(?<=[^/])\.[a-z]\w{0,7}$/i.exec(name)?.[0] ?? '';
+  return [name.slice(0, name.length - extension.length), extension];
 }

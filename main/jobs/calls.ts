@@ -4,20 +4,19 @@ import { isInternalBucket } from '../../p2p/index.ts';
 import { ApiError, DISK_REFUSES_WRITES } from '../contract/api-error.ts';
 import type { Job, KeyName } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
-import { toKey } from '../formats/names.ts';
 import { bucket, flag, hexId, keyName, list, noParams, prefix } from '../formats/schemas.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { keepTitle } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../shared/messages/errors.ts';
 import type { Jobs } from './jobs.ts';
+import { unusedKey } from './unused-key.ts';
 
 export interface JobsHost {
   readonly session: { readonly jobs: Jobs; readonly moves: MovePorts };
 }
 
 const ITEMS_MAX = 100_000;
-const COPIES_MAX = 1_000;
 const EMPTY_KEY = 'a key is empty only with "folder"';
 
 const place = v.strictObject({
@@ -114,18 +113,11 @@ export function withoutPaths(whole: Job): Job {
   return { ...whole, failures };
 }
 
-/** Takes a name that was never used, so that the copy does not continue the history of a deleted note. */
-async function duplicate({ keys }: MovePorts, name: KeyName): Promise<KeyName> {
-  const [original, ...others] = (await keys.read(name)).siblings.filter(isLive);
+async function duplicate(ports: MovePorts, name: KeyName): Promise<KeyName> {
+  const [original, ...others] = (await ports.keys.read(name)).siblings.filter(isLive);
   if (original === undefined) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
   if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeBeforeDuplicate'));
-  const extension = /(?<=[^/])\.[a-z]\w{0,7}$/i.exec(name.key)?.[0] ?? '';
-  const stem = name.key.slice(0, name.key.length - extension.length);
-  for (let number = 2; number <= COPIES_MAX; number += 1) {
-    const copy = { bucket: name.bucket, key: toKey(`${stem} ${number}${extension}`) };
-    if ((await keys.read(copy)).siblings.length > 0) continue;
-    await keys.write({ ...copy, value: original.value, contentType: original.contentType });
-    return copy;
-  }
-  throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+  const copy = await unusedKey(ports, name);
+  await ports.keys.write({ ...copy, value: original.value, contentType: original.contentType });
+  return copy;
 }

@@ -17,7 +17,9 @@ import type {
   TeamInfo,
 } from '../contract/index.ts';
 import { memberWords } from '../formats/member-words.ts';
+import { Editing } from '../editing/editing.ts';
 import { WindowTransfers } from '../engine/open-transfers.ts';
+import { roomForFiles } from '../files/disk-room.ts';
 import { FileLinks } from '../files/file-links.ts';
 import type { Manifest } from '../formats/manifest.ts';
 import type { Text } from '../shared/phrases.ts';
@@ -72,6 +74,7 @@ export async function openBackend(init: BackendInit): Promise<MemberBackend> {
 
 class LocalBackend implements MemberBackend {
   readonly metrics: Metrics;
+  readonly editing: Editing;
   readonly activity = new ActivityLog(Date.now);
   readonly links = new FileLinks();
   readonly manifests = new Map<string, Manifest>();
@@ -104,6 +107,18 @@ class LocalBackend implements MemberBackend {
       onStarted: () => this.#newcomer.stopDiscovery(),
       onDoor: () => {
         for (const handler of this.#doorHandlers) handler();
+      },
+    });
+    this.editing = new Editing({
+      dataDir: options.dataDir,
+      log,
+      roomBytes: () => roomForFiles(options.dataDir),
+      wallMs: Date.now,
+      nowMs: () => performance.now(),
+      team: () => {
+        const { session } = this.#stay;
+        if (session === undefined || this.membership()?.status === 'removed') return undefined;
+        return { id: session.charter.team.id, engine: session.engine, moves: session.moves, files: session.files };
       },
     });
     this.#entering = new Entering({
@@ -167,8 +182,9 @@ class LocalBackend implements MemberBackend {
     return this.access();
   }
 
-  resume(): Promise<void> {
-    return this.#stay.resume();
+  async resume(): Promise<void> {
+    await this.#stay.resume();
+    await this.editing.resume();
   }
 
   async online(): Promise<void> {
@@ -262,9 +278,10 @@ class LocalBackend implements MemberBackend {
     return this.#stay.onTeam(handler);
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.#newcomer.stop();
-    return this.#stay.stop();
+    await this.editing.stop();
+    await this.#stay.stop();
   }
 
   async #rename(change: NameChange): Promise<void> {

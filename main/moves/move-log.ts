@@ -58,7 +58,8 @@ const MOVES_MAX = 32;
 
 const name = v.object({ bucket: v.string(), key: v.string() });
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
-const context = v.pipe(
+/** A causal context in JSON, as `withContexts` writes it. */
+export const storedContext = v.pipe(
   v.object({
     upper: v.array(v.tuple([v.string(), count])),
     except: v.array(v.object({ actor: v.string(), from: count, to: count })),
@@ -80,12 +81,12 @@ const stored = v.pipe(
         from: name,
         to: name,
         arrival: v.object({ log: v.string(), id: v.string(), depth: count }),
-        context,
+        context: storedContext,
         versions: v.array(dot),
-        parts: v.exactOptional(v.array(context)),
+        parts: v.exactOptional(v.array(storedContext)),
         by: v.exactOptional(v.string()),
         at: v.number(),
-        fork: v.exactOptional(v.object({ at: name, context })),
+        fork: v.exactOptional(v.object({ at: name, context: storedContext })),
       }),
     ),
   }),
@@ -111,9 +112,7 @@ export function addMove(ports: MovePorts, move: Move): Promise<void> {
 
 /** Replaces the siblings that `token` covers by one record. */
 export async function writeLog({ keys }: MovePorts, log: string, moves: readonly Move[], token: string): Promise<void> {
-  const text = JSON.stringify({ version: FORMAT, moves: moves.slice(-MOVES_MAX) }, (_, value: unknown) =>
-    value instanceof Map ? [...value] : value,
-  );
+  const text = JSON.stringify({ version: FORMAT, moves: moves.slice(-MOVES_MAX) }, withContexts);
   await keys.write({
     bucket: MOVES_BUCKET,
     key: log,
@@ -122,6 +121,11 @@ export async function writeLog({ keys }: MovePorts, log: string, moves: readonly
     context: token,
     writeId: `log-${hashOf(text, token)}`,
   });
+}
+
+/** A replacer for `JSON.stringify` that writes causal contexts. */
+export function withContexts(_: string, value: unknown): unknown {
+  return value instanceof Map ? [...value] : value;
 }
 
 /** Edits follow a move only where members may merge by themselves. */

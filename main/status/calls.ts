@@ -63,6 +63,9 @@ function withoutSetup({ setAside: _, warningPhrases: __, ...status }: Status): S
     listen: [],
     access: { http: null, key: { file: '', mode: null, isProtected: access.key.isProtected, protectedBy: null } },
     warnings: [],
+    ...(closing.verdict === 'unstored' && {
+      closing: { ...closing, detail: '', ...(closing.phrases && { phrases: { words: closing.phrases.words } }) },
+    }),
     ...(disk.readOnly !== null && {
       disk: { ...disk, readOnly: DISK_REFUSES_WRITES },
       closing: { ...closing, detail: DISK_REFUSES_WRITES },

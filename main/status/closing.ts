@@ -3,6 +3,7 @@
  * covers only the writes made here since startup and the hints queued for offline members.
  */
 import type { ClosingVerdict, Closing } from '../contract/closing.ts';
+import type { WorkingCopy } from '../contract/editing.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { t } from '../shared/messages/closing.ts';
 import { nameList, plainCount, sentences } from '../shared/phrases.ts';
@@ -18,6 +19,8 @@ export interface ClosingFacts {
   readonly joining: readonly string[];
   /** Queued hints per target member. */
   readonly hints: readonly { readonly name: string; readonly count: number }[];
+  /** The working copies whose last save is not stored. */
+  readonly unstored: readonly WorkingCopy[];
   readonly writes: {
     readonly underWay: number;
     readonly unconfirmed: number;
@@ -31,7 +34,8 @@ export interface ClosingFacts {
 const NAMES_MAX = 3;
 
 export function closingOf(facts: ClosingFacts): Closing {
-  const { underWay, unconfirmed, hereOnly, inherited } = facts.writes;
+  const { unconfirmed, hereOnly, inherited } = facts.writes;
+  const underWay = facts.writes.underWay + facts.unstored.filter(({ state }) => state === 'saving').length;
   const verdict = verdictOf(facts);
   const isSafe = verdict === 'safe' || verdict === 'covered' || verdict === 'alone';
   const phrases = phrasesOf(verdict, facts);
@@ -41,8 +45,9 @@ export function closingOf(facts: ClosingFacts): Closing {
 
 /** Returns the worst verdict that applies. */
 function verdictOf(facts: ClosingFacts): ClosingVerdict {
-  const { readOnly, isMember, members, hints, writes } = facts;
+  const { readOnly, isMember, members, hints, writes, unstored } = facts;
   if (readOnly !== null) return 'read-only';
+  if (unstored.length > 0) return unstored.some(({ state }) => state === 'failed') ? 'unstored' : 'saving';
   if (!isMember || members <= 1) return 'alone';
   if (writes.hereOnly > 0) return 'here-only';
   if (writes.underWay > 0) return 'saving';
@@ -69,7 +74,10 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
       const detail = sentences(t.phrase('localOnlyDetail', records), ...queuedHints(facts), t.phrase('keepOn'));
       return { words: t.phrase('localOnly', records), detail };
     }
+    case 'unstored':
+      return { words: t.phrase('unstored'), detail: unstoredDetail(facts) };
     case 'saving':
+      if (facts.unstored.length > 0) return { words: t.phrase('storing'), detail: t.phrase('storingDetail') };
       return {
         words: t.phrase('copying', { digits: String(underWay) }),
         detail: t.phrase('copyingDetail', plainCount(underWay)),
@@ -81,6 +89,13 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
     case 'safe':
       return { words: t.phrase('safe'), detail: t.phrase('safeDetail') };
   }
+}
+
+function unstoredDetail({ unstored }: ClosingFacts): Phrase {
+  const failed = unstored.flatMap(({ path, error }) =>
+    error === undefined ? [] : [t.phrase('unstoredFile', { path, reason: error.phrase ?? error.message })],
+  );
+  return sentences(t.phrase('unstoredDetail', { count: failed.length }), ...failed.slice(0, NAMES_MAX));
 }
 
 function waitingDetail(facts: ClosingFacts): Phrase {

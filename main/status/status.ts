@@ -17,11 +17,13 @@ import type {
   SetAsideStore,
   Status,
   TeamInfo,
+  WorkingCopy,
 } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
   readonly session: { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
+  readonly editing: { list(): readonly WorkingCopy[] };
   readonly setAside: { readonly all: readonly SetAsideStore[] };
   /** The multiaddrs that peers can dial; empty without a team. */
   listen(): readonly string[];
@@ -119,6 +121,7 @@ function closingFrom(source: StatusSource): Closing {
     members: engine?.overview().members ?? 0,
     joining: engine?.overview().joining.map((member) => engine.nameOf(member) || 'a device') ?? [],
     hints: [...counts.hints].map(([member, count]) => ({ name: engine?.nameOf(member) || 'a device', count })),
+    unstored: source.editing.list().filter(({ state }) => state !== 'stored'),
     writes: { ...writes, inherited: writes.inherited + files },
   });
 }

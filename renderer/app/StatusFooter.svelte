@@ -26,6 +26,7 @@
     waiting: Hourglass,
     'here-only': HardDrive,
     alone: MonitorSmartphone,
+    unstored: CloudAlert,
     'read-only': Lock,
     unsaved: Pencil,
     lost: CloudAlert,
@@ -105,6 +106,7 @@
   .here-only {
     color: var(--warn);
   }
+  .unstored,
   .read-only,
   .lost {
     color: var(--danger);

@@ -303,6 +303,7 @@ export class App {
         this.#folders.forget(event.bucket);
         return;
       case 'copies':
+      case 'edits':
         this.#scheduleStatusRefresh();
         return;
       case 'job':

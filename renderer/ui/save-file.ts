@@ -18,13 +18,18 @@ export async function saveFile(name: string, file: Blob | string, saving: SaveOp
   return download(urlOf(file), name, saving);
 }
 
-/** Opens the file with the system's default program. Works only in the desktop app. */
+/** Opens a read-only copy with the system's default program. Works only in the desktop app. */
 export async function openFile(name: string, file: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> {
   const url = urlOf(file);
   const acknowledged = nextMessage('ringleaf-desktop-state');
   send({ type: 'open-file', url });
   await acknowledged;
   return download(url, name, saving);
+}
+
+/** Opens a working copy with the system's default program, or shows it in its folder. Works only in the desktop app. */
+export function launchCopy(path: string, action: 'open' | 'show'): void {
+  send({ type: 'working-copy', path, action });
 }
 
 function urlOf(file: Blob | string): string {

@@ -38,6 +38,9 @@ export interface MergeInput<C extends Column = Column> {
 /** Versions with equal content, in dot order. */
 export type EqualVersions<V extends Version> = readonly [V, ...V[]];
 
+/** Documents whose bytes may be valid UTF-8, but whose offsets or nesting a merge of lines would break. */
+const DOCUMENT = /^(?:application\/(?:pdf|postscript|rtf|msword|vnd\.oasis\.opendocument\.)|text\/rtf)/i;
+
 /** Orders by actor, then numerically by counter: `a:9` before `a:10`. */
 export function compareDots(a: string, b: string): number {
   const [actorA, counterA] = splitDot(a);
@@ -48,7 +51,7 @@ export function compareDots(a: string, b: string): number {
 
 export function kindOf(versions: readonly Version[]): MergeKind {
   const living = versions.filter((version) => !version.deleted);
-  if (living.some((version) => version.encoding !== 'utf8')) return 'binary';
+  if (living.some((version) => version.encoding !== 'utf8' || DOCUMENT.test(version.contentType))) return 'binary';
   const isJson = living.every(
     ({ contentType, value }) => /[/+]json\b/i.test(contentType) && parseLossless(value ?? '') !== undefined,
   );

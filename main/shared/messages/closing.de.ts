@@ -23,6 +23,14 @@ export default {
       [one] Eine Änderung ist auf dem Weg zu anderen Geräten.
      *[other] { $digits } Änderungen sind auf dem Weg zu anderen Geräten.
     } Das dauert einen Moment.`,
+    storing: 'Datei wird gespeichert …',
+    storingDetail: 'Eine Datei, die in einem anderen Programm gespeichert wurde, wird übernommen.',
+    unstored: 'Datei nicht gespeichert',
+    unstoredDetail: `{ $count ->
+      [one] Dem Team fehlt der letzte Stand einer Datei.
+     *[other] Dem Team fehlt der letzte Stand von { $count } Dateien.
+    } Die Änderungen bleiben auf diesem Gerät.`,
+    unstoredFile: '{ $path }: { $reason }',
     tooFew: 'Auf zu wenigen Geräten',
     tooFewDetail: `{ $amount ->
       [one] Ohne dieses Gerät ist ein hier geänderter Eintrag auf weniger Geräten, als der Ordner verlangt.

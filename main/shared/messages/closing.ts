@@ -21,6 +21,14 @@ export const t = translator('closing', {
     [one] One write is on the way to other devices.
    *[other] { $digits } writes are on the way to other devices.
   } That takes a moment.`,
+  storing: 'Storing a file…',
+  storingDetail: 'A file that was saved in another program is being stored.',
+  unstored: 'File not stored',
+  unstoredDetail: `{ $count ->
+    [one] The team does not have the last save of a file.
+   *[other] The team does not have the last save of { $count } files.
+  } The changes stay on this device.`,
+  unstoredFile: '{ $path }: { $reason }',
   tooFew: 'Not on enough devices',
   tooFewDetail: `{ $amount ->
     [one] Without this device one record changed here is on fewer devices than the bucket asks for.

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { getApp } from '../../context/app.svelte.ts';
+  import FileVersions from '../files/editing/FileVersions.svelte';
   import { getMerge } from './merge.svelte.ts';
   import ColumnLegend from './ColumnLegend.svelte';
   import FieldMatrix from './FieldMatrix.svelte';
@@ -6,12 +8,21 @@
   import TextCards from './TextCards.svelte';
   import { t } from './messages.ts';
 
+  const app = getApp();
   const merge = getMerge();
   const model = $derived(merge.model);
   const inGrid = $derived(model?.decisions.filter(({ kind }) => kind !== 'text' && kind !== 'existence') ?? []);
 </script>
 
 {#if model !== null}
+  {#if model.kind === 'binary' && merge.read !== null && merge.phase === 'merging'}
+    <FileVersions
+      name={merge.name}
+      read={merge.read}
+      canChoose={false}
+      onKeptBoth={() => app.router.go({ screen: 'conflicts' })}
+    />
+  {/if}
   {#if model.existence?.verdict.state === 'auto'}
     <p class="alike">{t('staysDeleted')}</p>
   {:else if model.existence !== undefined}

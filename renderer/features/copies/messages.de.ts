@@ -82,6 +82,7 @@ export default {
       [waiting] Lassen Sie dieses Gerät besser an
       [here-only] Nein: Manche Einträge sind nur hier
       [alone] Beenden ändert nichts
+      [unstored] Nein: Eine gespeicherte Datei ist nur hier
       [read-only] Dieses Gerät kann nichts speichern
      *[other] Ja, dieses Gerät kann beendet werden
     }`,

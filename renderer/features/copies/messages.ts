@@ -80,6 +80,7 @@ export const t = translator('copies', {
     [waiting] Better leave this device on
     [here-only] No: some records are only here
     [alone] Closing changes nothing
+    [unstored] No: a saved file is only here
     [read-only] This device cannot save anything
    *[other] Yes, this device can be closed
   }`,

@@ -133,12 +133,12 @@
   {:else}
     <div class="body">
       {#if entry.binary}
-        {@const version = entry.current}
+        {@const { current: version, read } = entry}
         <WithSidePanel {entry}>
-          {#if version !== null}
+          {#if version !== null && read !== null}
             {#key version.dot}
               <Later load={fileArea}>
-                {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} />{/snippet}
+                {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} {read} />{/snippet}
               </Later>
             {/key}
           {/if}

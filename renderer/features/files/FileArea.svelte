@@ -2,9 +2,9 @@
   /** Shown instead of the editor for a file: a preview, and buttons to save or open the file. */
   import { Download, ExternalLink, File, X } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
-  import type { KeyName, Sibling } from '../../../main/contract/index.ts';
+  import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
-  import { openFile, saveFile } from '../../ui/save-file.ts';
+  import { saveFile, type SaveOptions } from '../../ui/save-file.ts';
   import { formatSize } from '../../ui/size.ts';
   import { fileAddress } from './fetch-file.ts';
   import { fileKindLabel } from './kinds.ts';
@@ -12,14 +12,19 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { FileView } from './file-view.svelte.ts';
   import { notify } from '../../ui/notices.ts';
+  import EditStatus from './editing/EditStatus.svelte';
+  import FileVersions from './editing/FileVersions.svelte';
+  import { openWorkingCopy } from './editing/working-copies.svelte.ts';
   import PdfPreview from './PdfPreview.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     name: KeyName;
     version: Sibling;
+    /** The read that `version` is a sibling of. */
+    read: ReadResult;
   }
-  let { name, version }: Props = $props();
+  let { name, version, read }: Props = $props();
 
   const RETRY_MS = 10_000;
   const app = getApp();
@@ -27,7 +32,9 @@
     client: app.client,
     addressOf: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
     save: saveFile,
-    open: app.desktop.isAvailable ? openFile : null,
+    open: app.desktop.isAvailable
+      ? (of: KeyName, options: Required<SaveOptions>) => openWorkingCopy(app.client, of, options)
+      : null,
     showsPdf: navigator.pdfViewerEnabled && !app.desktop.isAvailable,
     notify,
   }));
@@ -42,6 +49,8 @@
       };
     return file.isFetching ? { words: t('reading'), bytes: file.fetched } : null;
   });
+  const isInConflict = $derived(read.siblings.length > 1);
+  const canOpen = $derived(file.canOpen && !isInConflict);
   const kind = $derived(fileKindLabel(file.contentType) ?? visible(file.contentType));
 
   function onMediaError({ currentTarget: film }: Event): void {
@@ -66,7 +75,7 @@
         id: 'open-file',
         label: t('commandOpen'),
         detail: t('kindFile'),
-        can: () => file.canOpen,
+        can: () => canOpen,
         run: () => void file.open(),
       },
     ]),
@@ -74,6 +83,8 @@
 </script>
 
 <div class="file" data-testid="file">
+  <EditStatus {name} />
+  {#if isInConflict}<FileVersions {name} {read} />{/if}
   <div class="bar">
     {#if transfer === null || file.size === 0}
       <p data-testid="file-kind">
@@ -90,7 +101,7 @@
     {#if file.transfer !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
         <X size={16} aria-hidden="true" />{t('stop')}
       </Button>{/if}
-    {#if file.canOpen}<Button
+    {#if canOpen}<Button
         data-testid="open-file"
         disabled={file.transfer !== null}
         onclick={() => void file.open()}

@@ -17,8 +17,8 @@ export interface FilePorts {
   /** A URL for streaming the file; `null` on a phone and for plain values. */
   readonly addressOf: (name: KeyName, version: Sibling) => Promise<string | null>;
   readonly save: SaveHandler;
-  /** `null` in a browser, which cannot launch other programs. */
-  readonly open: SaveHandler | null;
+  /** Opens the file's working copy. `null` in a browser, which cannot launch other programs. */
+  readonly open: ((name: KeyName, options: Required<SaveOptions>) => Promise<void>) | null;
   /** The browser has a built-in PDF viewer. */
   readonly showsPdf: boolean;
   /** Reports a save or open that finishes after the view was closed. */
@@ -75,7 +75,7 @@ export class FileView {
   isMissing = $state(false);
   /** The position at which video or audio playback failed, in seconds. */
   resumeAtSeconds = $state(0);
-  /** The status message of the last save or open. */
+  /** The status message of the last save. */
   status = $state('');
 
   constructor(ports: FilePorts, name: KeyName, version: Sibling) {
@@ -84,7 +84,7 @@ export class FileView {
     this.#version = version;
     this.title = name.key.slice(name.key.lastIndexOf('/') + 1);
     this.contentType = typeOf(version);
-    this.size = version.file?.size ?? sizeOf(version);
+    this.size = sizeOf(version);
     this.preview = previewOf(this.contentType, ports.showsPdf && this.size <= WHOLE_BYTES_MAX);
     if (this.preview !== null) void this.show(false);
   }
@@ -169,11 +169,16 @@ export class FileView {
   }
 
   async save(): Promise<void> {
-    await this.#runTransfer('save', this.#ports.save);
+    await this.#runTransfer('save', async (options) => {
+      const file = this.#fetching ?? (await this.#address()) ?? this.#whole();
+      const given = await Promise.race([file, stopped(options.signal)]);
+      if (given !== null) this.#report(await this.#ports.save(this.title, given, options));
+    });
   }
 
   async open(): Promise<void> {
-    if (this.#ports.open !== null) await this.#runTransfer('open', this.#ports.open);
+    const { open } = this.#ports;
+    if (open !== null) await this.#runTransfer('open', (options) => open(this.#name, options));
   }
 
   /** Cancels the save or open, and discards the partial file. */
@@ -181,22 +186,14 @@ export class FileView {
     this.#stop.abort();
   }
 
-  async #runTransfer(as: Transfer['as'], give: SaveHandler): Promise<void> {
+  async #runTransfer(as: Transfer['as'], run: (options: Required<SaveOptions>) => Promise<void>): Promise<void> {
     // Only one save or open runs at a time, so that the file is not read twice.
     if (this.transfer !== null) return;
     this.transfer = { as, bytes: 0 };
     this.#stop = new AbortController();
     const { signal } = this.#stop;
     try {
-      await this.#attempt(async () => {
-        const file = this.#fetching ?? (await this.#address()) ?? this.#whole();
-        const given = await Promise.race([file, stopped(signal)]);
-        if (given !== null)
-          this.#report(
-            as,
-            await give(this.title, given, { signal, onProgress: (bytes) => (this.transfer = { as, bytes }) }),
-          );
-      });
+      await this.#attempt(() => run({ signal, onProgress: (bytes) => (this.transfer = { as, bytes }) }));
     } finally {
       this.transfer = null;
     }
@@ -205,11 +202,11 @@ export class FileView {
     else if (this.status !== '') this.#ports.notify('success', `${this.title}: ${this.status}`);
   }
 
-  #report(as: Transfer['as'], saved: SaveOutcome): void {
+  #report(saved: SaveOutcome): void {
     if (saved.outcome === 'given') {
       if (this.size > WHOLE_BYTES_MAX) this.status = t('browserSaves');
     } else if (saved.outcome === 'saved')
-      this.status = t(as === 'save' ? 'savedTo' : 'openedFrom', { path: saved.path });
+      this.status = t('savedTo', { path: saved.path });
     else if (saved.outcome === 'failed') this.transferError = saved.trouble ?? t('writeFailed');
   }
 
@@ -271,7 +268,8 @@ export class FileView {
   }
 }
 
-function sizeOf({ value, encoding }: Sibling): number {
+export function sizeOf({ value, encoding, file }: Sibling): number {
+  if (file !== undefined) return file.size;
   return encoding === 'utf8'
     ? new Blob([value ?? '']).size
     : Math.floor(((value ?? '').replace(/=+$/, '').length * 3) / 4);

@@ -25,7 +25,6 @@ export default {
     commandSave: 'Diese Datei woanders speichern',
     commandOpen: 'Diese Datei im zugehörigen Programm öffnen',
     savedTo: 'Gespeichert unter { $path }',
-    openedFrom: 'Geöffnet aus { $path }',
     browserSaves: 'Ihr Browser speichert die Datei. Den Fortschritt sehen Sie in seiner Download-Liste.',
     writeFailed: 'Die Datei ließ sich dort nicht speichern: Vielleicht ist der Datenträger voll oder der Ordner fehlt.',
     guessedCharset: 'gelesen als { $charset } (vermutet)',

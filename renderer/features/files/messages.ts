@@ -23,7 +23,6 @@ export const t = translator('files', {
   commandSave: 'Save this file elsewhere',
   commandOpen: 'Open this file with its program',
   savedTo: 'Saved to { $path }',
-  openedFrom: 'Opened from { $path }',
   browserSaves: 'Your browser saves it now. Its list of downloads shows how far it is.',
   writeFailed: 'It could not be written there: the disk may be full, or the folder gone.',
   guessedCharset: 'read as { $charset }, which is a guess',

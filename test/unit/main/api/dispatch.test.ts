@@ -34,6 +34,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
     activity,
     onDoor: () => () => undefined,
     phones: { onChange: () => () => undefined },
+    editing: { onChange: () => () => undefined },
     onTeam: (handler: () => void) => {
       handlers.add(handler);
       return () => handlers.delete(handler);

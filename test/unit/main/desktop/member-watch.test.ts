@@ -31,6 +31,7 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
 
 function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   const watch = new MemberWatch({
+    onUnstored: () => undefined,
     onFacts: () => undefined,
     onConflicts: (keys) => onNews(keys.map(({ key }) => key)),
   });

@@ -13,6 +13,7 @@ const FACTS: ClosingFacts = {
   members: 3,
   joining: ['Ben', 'Cleo'],
   hints: [],
+  unstored: [],
   writes: { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 },
 };
 

@@ -9,6 +9,7 @@ const QUIET: ClosingFacts = {
   members: 3,
   joining: [],
   hints: [],
+  unstored: [],
   writes: { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 },
 };
 const about = (change: Partial<Omit<ClosingFacts, 'writes'>>, writes: Partial<ClosingFacts['writes']> = {}) =>

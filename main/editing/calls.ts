@@ -1,0 +1,68 @@
+/** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
+import * as v from 'valibot';
+import { isInternalBucket } from '../../p2p/index.ts';
+import type { Fetching, WorkingCopy } from '../contract/index.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { bucket, dot, key, list, noParams, optional, timeoutMs } from '../formats/schemas.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import type { Editing } from './editing.ts';
+import { keepBoth } from './keep-both.ts';
+
+export interface EditingHost extends EngineHost {
+  readonly editing: Pick<Editing, 'open' | 'end' | 'list' | 'onChange'>;
+  readonly session: { readonly moves: MovePorts };
+}
+
+const SIBLINGS_MAX = 1_000;
+
+const name = {
+  bucket: v.pipe(
+    bucket,
+    v.check((text) => !isInternalBucket(text), 'this bucket is reserved for Ringleaf itself'),
+  ),
+  key,
+};
+
+export const EDITING_CALLS = defineCalls<EditingHost>()({
+  edit: {
+    params: v.strictObject({ ...name, waitMs: optional(timeoutMs) }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/edit',
+      query: { waitMs: 'number' },
+      status: ({ state }) => (state === 'fetching' ? 202 : 200),
+      body: withoutPhrase,
+    },
+    handle: (host, { waitMs, ...params }) => host.editing.open(params, waitMs),
+  },
+  edits: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/edits', body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }) },
+    handle: (host) => ({ copies: host.editing.list() }),
+  },
+  endEdit: {
+    params: v.strictObject(name),
+    http: {
+      method: 'DELETE',
+      path: '/v1/buckets/:bucket/keys/:key/edit',
+      query: {},
+      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
+    },
+    handle: async (host, params) => ({ copies: await host.editing.end(params) }),
+  },
+  keepBoth: {
+    params: v.strictObject({ ...name, dot, others: optional(list(dot, SIBLINGS_MAX)) }),
+    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/keep-both' },
+    phone: true,
+    async handle(host, params) {
+      const engine = engineOf(host);
+      const writerOf = (member: string): string => engine.personOf(member) ?? engine.nameOf(member);
+      return { keys: await keepBoth(host.session.moves, params, writerOf) };
+    },
+  },
+});
+
+/** Phrases are for the window only. */
+function withoutPhrase(copy: WorkingCopy | Fetching): unknown {
+  return copy.state === 'failed' ? { ...copy, error: { ...copy.error, phrase: undefined } } : copy;
+}

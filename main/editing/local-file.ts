@@ -1,0 +1,63 @@
+/** Reads a file that another program may be writing at the same time. */
+import { createHash, type Hash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { lstat, open } from 'node:fs/promises';
+
+export interface FileState {
+  /** Changes with every write to the file, and when another file takes its name. */
+  readonly stamp: string;
+  readonly size: number;
+  readonly isFile: boolean;
+}
+
+const CHUNK_BYTES = 1024 * 1024;
+const ZIP_START = Buffer.from('PK\x03\x04', 'latin1');
+const ZIP_END = Buffer.from('PK\x05\x06', 'latin1');
+/** The end record and its longest comment. */
+const ZIP_END_BYTES_MAX = 22 + 0xffff;
+
+/** Returns `undefined` if the file does not exist. */
+export async function stateOf(path: string): Promise<FileState | undefined> {
+  try {
+    const found = await lstat(path, { bigint: true });
+    const stamp = [found.size, found.ino, found.mtimeNs, found.ctimeNs].join();
+    return { stamp, size: Number(found.size), isFile: found.isFile() };
+  } catch (error) {
+    if (isMissing(error)) return undefined;
+    throw error;
+  }
+}
+
+export function isMissing(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === 'ENOENT';
+}
+
+/** Streams a file, and adds its bytes to `hash`. */
+export async function* chunksOf(path: string, hash: Hash, signal: AbortSignal): AsyncGenerator<Buffer, void> {
+  const stream: AsyncIterable<Buffer> = createReadStream(path, { highWaterMark: CHUNK_BYTES, signal });
+  for await (const chunk of stream) {
+    hash.update(chunk);
+    yield chunk;
+  }
+}
+
+export async function hashOfFile(path: string, signal: AbortSignal): Promise<string> {
+  const hash = createHash('sha256');
+  const chunks = chunksOf(path, hash, signal);
+  while ((await chunks.next()).done !== true);
+  return hash.digest('hex');
+}
+
+/** Whether the file is a zip archive without its end record. Office documents are zip archives. */
+export async function isTruncatedZip(path: string, size: number): Promise<boolean> {
+  const file = await open(path);
+  const read = async (length: number, position: number): Promise<Buffer> =>
+    (await file.read(Buffer.alloc(length), 0, length, position)).buffer;
+  try {
+    if (!(await read(ZIP_START.length, 0)).equals(ZIP_START)) return false;
+    const length = Math.min(size, ZIP_END_BYTES_MAX);
+    return !(await read(length, size - length)).includes(ZIP_END);
+  } finally {
+    await file.close();
+  }
+}

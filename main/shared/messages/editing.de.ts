@@ -1,0 +1,14 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './editing.ts';
+
+export default {
+  editing: {
+    severalVersions: 'Diese Datei hat mehrere Versionen. Wählen Sie eine aus oder behalten Sie beide.',
+    cancelled: 'Das Öffnen der Datei wurde abgebrochen.',
+    noRoom: 'Auf dem Datenträger ist kein Platz für eine Kopie dieser Datei ({ $size } MiB).',
+    otherTeam: 'Dieses Gerät ist nicht mehr in dem Team, dem die Datei gehört.',
+    incomplete: 'Das Programm hat die Datei nicht fertig geschrieben. Speichern Sie sie erneut.',
+    notAFile: 'Nur Dateien werden gespeichert, keine Ordner oder Verknüpfungen. Verschieben Sie das Element.',
+    unreadable: 'Die Arbeitskopie lässt sich nicht lesen: { $reason }',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,68 @@
+<script lang="ts">
+  /** Shows who has a file open in a program, and whether the saves on this device are stored. */
+  import { FilePen, Users } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import type { KeyName } from '../../../../main/contract/index.ts';
+  import { translated } from '../../../../main/shared/phrases.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { writerAt, writersShort } from '../../../client/writer.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Banner from '../../../ui/Banner.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { notify } from '../../../ui/notices.ts';
+  import { launchCopy } from '../../../ui/save-file.ts';
+  import { WorkingCopies } from './working-copies.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    name: KeyName;
+  }
+  let { name }: Props = $props();
+
+  const app = getApp();
+  const copies = untrack(() => new WorkingCopies(app, name));
+  onDestroy(() => copies.close());
+  const own = $derived(copies.own);
+
+  function done(): void {
+    app.client.endEdit(name).catch((error: unknown) => notify('error', messageOf(error)));
+  }
+</script>
+
+{#each ['yes', 'maybe'] as const as open (open)}
+  {@const writers = app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerAt)}
+  {#if writers.length > 0}
+    <Banner tone="warn" testid="open-elsewhere">
+      {#snippet icon()}<Users />{/snippet}
+      <strong>
+        {t(open === 'yes' ? 'openBy' : 'maybeOpenBy', { names: writersShort(writers), count: writers.length })}
+      </strong>
+      {t('noLock')}
+    </Banner>
+  {/if}
+{/each}
+{#if own?.error !== undefined}
+  <Banner tone="danger" testid="edit-failed">
+    <strong>{t('notStored')}</strong>
+    {visible(translated(own.error.phrase ?? own.error.message))}
+    <span class="path">{t('keptAt', { path: visible(own.path) })}</span>
+    {#snippet actions()}
+      {#if app.desktop.isAvailable}<Button onclick={() => launchCopy(own.path, 'show')}>{t('showCopy')}</Button>{/if}
+      <Button onclick={() => void app.client.edit(name).catch(() => undefined)}>{t('retry')}</Button>
+    {/snippet}
+  </Banner>
+{:else if own !== undefined}
+  <Banner tone="info" testid="edit-status">
+    {#snippet icon()}<FilePen />{/snippet}
+    <strong>{t(own.open === 'yes' ? 'openHere' : 'openedHere')}</strong>
+    {t(own.state === 'saving' ? 'storing' : own.saves > 0 ? 'stored' : 'eachSave')}
+    {#snippet actions()}<Button data-testid="edit-done" onclick={done}>{t('done')}</Button>{/snippet}
+  </Banner>
+{/if}
+
+<style>
+  .path {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,112 @@
+<script lang="ts">
+  /** The concurrent versions of a file. Each can be opened read-only or chosen, or all can be kept. */
+  import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { formatNames } from '../../../client/history-text.ts';
+  import { writerOf, writerText } from '../../../client/writer.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { notify } from '../../../ui/notices.ts';
+  import { formatSize } from '../../../ui/size.ts';
+  import { exactTime } from '../../../ui/time.ts';
+  import { sizeOf } from '../file-view.svelte.ts';
+  import OpenVersion from './OpenVersion.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    name: KeyName;
+    read: Pick<ReadResult, 'siblings' | 'context'>;
+    /** False where another control chooses the version. */
+    canChoose?: boolean;
+    onKeptBoth?: () => void;
+  }
+  let { name, read, canChoose = true, onKeptBoth }: Props = $props();
+
+  const app = getApp();
+  const id = $props.id();
+  const versions = $derived(
+    read.siblings.filter(({ deleted }) => !deleted).toSorted((a, b) => a.writtenAt.localeCompare(b.writtenAt)),
+  );
+  let isBusy = $state(false);
+
+  async function resolve(write: () => Promise<void>): Promise<void> {
+    isBusy = true;
+    await write().catch((error: unknown) => notify('error', messageOf(error)));
+    isBusy = false;
+  }
+
+  async function choose({ value, encoding, contentType }: Sibling): Promise<void> {
+    await app.client.put({ ...name, value: value ?? '', encoding, contentType, context: read.context, fallback: true });
+    notify('success', t('chosen'));
+  }
+
+  /** The oldest version keeps the name. */
+  async function keepBoth(): Promise<void> {
+    const dot = versions[0]?.dot ?? '';
+    const others = read.siblings.map((one) => one.dot).filter((other) => other !== dot);
+    const { keys } = await app.client.keepBoth({ ...name, dot, others });
+    if (keys.length > 0) notify('success', t('keptAs', { names: formatNames(keys.map(visible)) }));
+    onKeptBoth?.();
+  }
+</script>
+
+<section aria-label={t('versions')} data-testid="file-versions">
+  <ul>
+    {#each versions as version, index (version.dot)}
+      <li data-testid="file-version">
+        <p id="{id}-{index}">
+          <strong>{writerText(writerOf(version))}</strong>
+          <span>{exactTime(version.writtenAt)} · {formatSize(sizeOf(version))}</span>
+        </p>
+        <OpenVersion {name} {version} describedBy="{id}-{index}" />
+        {#if canChoose}<Button
+            data-testid="choose-version"
+            aria-describedby="{id}-{index}"
+            disabled={isBusy}
+            onclick={() => void resolve(() => choose(version))}
+          >
+            {t('choose')}
+          </Button>{/if}
+      </li>
+    {/each}
+    {#if versions.length > 1}
+      <li>
+        <p id="{id}-both"><span>{t('keepBothHint', { count: versions.length })}</span></p>
+        <Button
+          data-testid="keep-both"
+          aria-describedby="{id}-both"
+          disabled={isBusy}
+          onclick={() => void resolve(keepBoth)}
+        >
+          {t('keepBoth', { count: versions.length })}
+        </Button>
+      </li>
+    {/if}
+  </ul>
+</section>
+
+<style>
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  p {
+    display: grid;
+    flex: 1 1 12rem;
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  span {
+    color: var(--text-muted);
+  }
+</style>

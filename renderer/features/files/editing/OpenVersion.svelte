@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** Opens one version of a file read-only in its program. A browser downloads it instead. */
+  import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { writerOf, writerShort } from '../../../client/writer.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { notify } from '../../../ui/notices.ts';
+  import { openFile, saveFile } from '../../../ui/save-file.ts';
+  import { fetchFile, fileAddress } from '../fetch-file.ts';
+  import { typeOf } from '../pictures.ts';
+  import { t as files } from '../messages.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    name: KeyName;
+    version: Sibling;
+    /** The id of the element that names the version. */
+    describedBy?: string;
+  }
+  let { name, version, describedBy }: Props = $props();
+
+  const app = getApp();
+  let isBusy = $state(false);
+
+  async function open(): Promise<void> {
+    // Some programs refuse to open two files of one name.
+    const title = name.key
+      .slice(name.key.lastIndexOf('/') + 1)
+      .replace(/(?:\.\w+)?$/, (extension) => ` (${writerShort(writerOf(version))})${extension}`);
+    isBusy = true;
+    try {
+      const file =
+        (await fileAddress(app.client, name, version)) ?? (await fetchFile(app.client, name, version, typeOf(version)));
+      const saved = await (app.desktop.isAvailable ? openFile : saveFile)(title, file);
+      if (saved.outcome === 'failed') notify('error', saved.trouble ?? files('writeFailed'));
+    } catch (error) {
+      notify('error', messageOf(error));
+    }
+    isBusy = false;
+  }
+</script>
+
+<Button data-testid="open-version" aria-describedby={describedBy} disabled={isBusy} onclick={() => void open()}>
+  {t(app.desktop.isAvailable ? 'openReadOnly' : 'download')}
+</Button>

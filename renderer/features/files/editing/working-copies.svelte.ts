@@ -1,0 +1,78 @@
+/** Opens a file's working copy, and tracks who has the file open: on this device, and on others. */
+import type { KeyName, WorkingCopy } from '../../../../main/contract/index.ts';
+import { OPEN_WINDOWS } from '../../../../main/shared/editing.ts';
+import { isSameKey } from '../../../../main/shared/same-key.ts';
+import type { Client, Unsubscribe } from '../../../client/client.ts';
+import type { App } from '../../../context/app.svelte.ts';
+import { launchCopy, type SaveOptions } from '../../../ui/save-file.ts';
+import { TypingChannel, type TypingPorts } from '../../text/typing-channel.svelte.ts';
+
+/** The interval of progress reports while the member fetches a file. */
+const PROGRESS_MS = 300;
+
+/** Hands the key's working copy to its program. */
+export async function openWorkingCopy(
+  client: Pick<Client, 'edit' | 'endEdit'>,
+  name: KeyName,
+  { signal, onProgress }: Required<SaveOptions>,
+): Promise<void> {
+  while (!signal.aborted) {
+    const copy = await client.edit({ ...name, waitMs: PROGRESS_MS });
+    if (copy.state !== 'fetching') return launchCopy(copy.path, 'open');
+    onProgress(copy.bytes);
+  }
+  await client.endEdit(name);
+}
+
+type Ports = TypingPorts & Pick<App, 'isPhone'> & { readonly client: Pick<Client, 'edits'> };
+
+export class WorkingCopies {
+  readonly #ports: Ports;
+  readonly #name: KeyName;
+  readonly #channel: TypingChannel;
+  readonly #unsubscribe: Unsubscribe;
+  #own = $state.raw<readonly WorkingCopy[]>([]);
+
+  constructor(ports: Ports, name: KeyName) {
+    this.#ports = ports;
+    this.#name = name;
+    const keepAlive = (): void => this.#channel.publish(name.key, { over: [], cursor: null });
+    this.#channel = new TypingChannel(ports, {
+      bucket: () => name.bucket,
+      isSubscribed: (key) => key === name.key,
+      keepAlive,
+      onReconnect: () => void this.#refresh(),
+    });
+    this.#unsubscribe = ports.onEvent(({ type }) => {
+      if (type === 'edits' || type === 'missed') void this.#refresh();
+    });
+    keepAlive();
+    void this.#refresh();
+  }
+
+  /** The copy on this device that the user should know about. */
+  get own(): WorkingCopy | undefined {
+    return (
+      this.#own.find(({ state }) => state === 'failed') ??
+      this.#own.find(({ state, open }) => state === 'saving' || open !== 'no')
+    );
+  }
+
+  /** The ids of the other members that have the file open. `maybe` means that their program has no lock file. */
+  others(open: keyof typeof OPEN_WINDOWS): readonly string[] {
+    return this.#channel.others
+      .filter(({ window, member }) => window === OPEN_WINDOWS[open] && member !== this.#channel.memberId)
+      .map(({ member }) => member);
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    this.#channel.publish(this.#name.key, null);
+    this.#channel.close();
+  }
+
+  async #refresh(): Promise<void> {
+    const result = this.#ports.isPhone ? null : await this.#ports.client.edits({}).catch(() => null);
+    if (result !== null) this.#own = result.copies.filter((copy) => isSameKey(copy, this.#name));
+  }
+}
