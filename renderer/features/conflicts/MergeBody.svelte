@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { getApp } from '../../context/app.svelte.ts';
   import FileVersions from '../files/editing/FileVersions.svelte';
   import { getMerge } from './merge.svelte.ts';
   import ColumnLegend from './ColumnLegend.svelte';
@@ -8,7 +7,6 @@
   import TextCards from './TextCards.svelte';
   import { t } from './messages.ts';
 
-  const app = getApp();
   const merge = getMerge();
   const model = $derived(merge.model);
   const inGrid = $derived(model?.decisions.filter(({ kind }) => kind !== 'text' && kind !== 'existence') ?? []);
@@ -19,8 +17,7 @@
     <FileVersions
       name={merge.name}
       read={merge.read}
-      canChoose={false}
-      onKeptBoth={() => app.router.go({ screen: 'conflicts' })}
+      canResolve={false}
     />
   {/if}
   {#if model.existence?.verdict.state === 'auto'}

@@ -6,6 +6,7 @@
   import { pageThen } from './page-then.ts';
   import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import OpenVersion from '../files/editing/OpenVersion.svelte';
   import BytesCompared from './BytesCompared.svelte';
   import FieldsCompared from './FieldsCompared.svelte';
   import LinesCompared from './LinesCompared.svelte';
@@ -88,6 +89,9 @@
     <FieldsCompared diff={difference} />
   {:else if difference?.kind === 'bytes'}
     <BytesCompared then={difference.then} now={difference.now} />
+    {#if history.chosen?.deleted === false}
+      <div><OpenVersion name={history.name} version={history.chosen} /></div>
+    {/if}
   {/if}
 </div>
 

@@ -17,11 +17,10 @@
   interface Props {
     name: KeyName;
     read: Pick<ReadResult, 'siblings' | 'context'>;
-    /** False where another control chooses the version. */
-    canChoose?: boolean;
-    onKeptBoth?: () => void;
+    /** False in the merge view, which has its own controls for choosing and for keeping all. */
+    canResolve?: boolean;
   }
-  let { name, read, canChoose = true, onKeptBoth }: Props = $props();
+  let { name, read, canResolve = true }: Props = $props();
 
   const app = getApp();
   const id = $props.id();
@@ -47,7 +46,6 @@
     const others = read.siblings.map((one) => one.dot).filter((other) => other !== dot);
     const { keys } = await app.client.keepBoth({ ...name, dot, others });
     if (keys.length > 0) notify('success', t('keptAs', { names: formatNames(keys.map(visible)) }));
-    onKeptBoth?.();
   }
 </script>
 
@@ -60,7 +58,7 @@
           <span>{exactTime(version.writtenAt)} · {formatSize(sizeOf(version))}</span>
         </p>
         <OpenVersion {name} {version} describedBy="{id}-{index}" />
-        {#if canChoose}<Button
+        {#if canResolve}<Button
             data-testid="choose-version"
             aria-describedby="{id}-{index}"
             disabled={isBusy}
@@ -70,7 +68,7 @@
           </Button>{/if}
       </li>
     {/each}
-    {#if versions.length > 1}
+    {#if canResolve && versions.length > 1}
       <li>
         <p id="{id}-both"><span>{t('keepBothHint', { count: versions.length })}</span></p>
         <Button

@@ -64,6 +64,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'getBucket',
     'history',
     'jobs',
+    'keepBoth',
     'keepTitle',
     'keys',
     'links',

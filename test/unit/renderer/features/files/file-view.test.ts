@@ -36,7 +36,7 @@ async function look(key: string, version: object, ports: Partial<FilePorts> = {}
         },
       },
       addressOf: () => Promise.resolve(ADDRESS),
-      open: give,
+      open: async ({ key: title }, options) => void (await give(title, 'working copy', options)),
       save: give,
       showsPdf: false,
       notify: (_kind, words) => notices.push(words),
@@ -68,7 +68,7 @@ test('FI-14 a running save is never reported as an open', async () => {
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end({ outcome: 'saved', path: '/tmp/Plan.zip' });
   await opened;
-  assert.equal(file.status, 'Opened from /tmp/Plan.zip');
+  assert.equal(file.status, '');
   const saved = file.save();
   assert.equal(file.status, '');
   await holds(() => assert.equal(given.length, 2));
