@@ -105,6 +105,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'desktop integration beyond starting, merging and recovering from a crash',
     files: [
       'test/e2e/electron-desktop.test.ts',
+      'test/e2e/electron-editing.test.ts',
       'test/e2e/electron-keychain.test.ts',
       'test/e2e/electron-shell.test.ts',
       'test/e2e/electron-transfer.test.ts',
