@@ -1,6 +1,5 @@
 /** Infers a content type from the extension of a key or file name. */
 import { isUtf8 } from 'node:buffer';
-import { essenceOf } from '../shared/content-type.ts';
 import { detectUtf16 } from './charset.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -58,7 +57,7 @@ export function typeOfName(name: string, value: Uint8Array | undefined): string 
 
 /** The usual extension of a content type, with its dot; empty if the type is unknown. */
 export function extensionOfType(contentType: string): string {
-  const [extension] = Object.entries(TYPES).find(([, type]) => type === essenceOf(contentType)) ?? [];
+  const [extension] = Object.entries(TYPES).find(([, type]) => type === contentType.split(';')[0]) ?? [];
   return extension === undefined ? '' : `.${extension}`;
 }
 
