@@ -156,6 +156,7 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+    overflow-y: auto;
   }
   .bar {
     display: flex;
