@@ -12,7 +12,15 @@ import type { Phrase } from './phrase.ts';
  * - `unstored`: a program has saved a working copy, and storing that save has failed.
  * - `read-only`: the disk rejects writes.
  */
-export type ClosingVerdict = 'safe' | 'covered' | 'saving' | 'waiting' | 'here-only' | 'alone' | 'unstored' | 'read-only';
+export type ClosingVerdict =
+  | 'safe'
+  | 'covered'
+  | 'saving'
+  | 'waiting'
+  | 'here-only'
+  | 'alone'
+  | 'unstored'
+  | 'read-only';
 
 export interface Closing {
   readonly verdict: ClosingVerdict;

@@ -111,7 +111,10 @@ export class Copy {
   async refreshLock(names: readonly string[]): Promise<void> {
     const isHeld = lockNamesOf(this.#record.file).some((lock) => names.includes(lock));
     if (isHeld === (this.#record.lock === 'held')) return;
-    await this.#note({ usedAt: this.#ports.wallMs(), ...(isHeld ? { lock: 'held', isDone: false } : { lock: 'released' }) });
+    await this.#note({
+      usedAt: this.#ports.wallMs(),
+      ...(isHeld ? { lock: 'held', isDone: false } : { lock: 'released' }),
+    });
   }
 
   /** Compares the bytes, for callers that are about to delete the copy. */
@@ -235,7 +238,9 @@ export class Copy {
     this.#record = { ...this.#record, ...change };
     await this.#ports
       .persist()
-      .catch((error: unknown) => this.#ports.log('warn', 'The journal of a working copy was not written.', { err: error }));
+      .catch((error: unknown) =>
+        this.#ports.log('warn', 'The journal of a working copy was not written.', { err: error }),
+      );
   }
 
   #team(): EditingTeam {

@@ -11,7 +11,7 @@ export function provideLibreOffice(): Promise<string> {
 
 /** The path of a Python that can drive LibreOffice. */
 export function provideUno(): string {
-  if (spawnSync(PYTHON, ['-c', 'import uno']).status !== 0) 
+  if (spawnSync(PYTHON, ['-c', 'import uno']).status !== 0)
     throw new Error('The Python module uno is missing; install it: apt-get install -y python3-uno');
   return PYTHON;
 }

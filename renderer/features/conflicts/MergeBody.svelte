@@ -14,11 +14,7 @@
 
 {#if model !== null}
   {#if model.kind === 'binary' && merge.read !== null && merge.phase === 'merging'}
-    <FileVersions
-      name={merge.name}
-      read={merge.read}
-      canResolve={false}
-    />
+    <FileVersions name={merge.name} read={merge.read} canResolve={false} />
   {/if}
   {#if model.existence?.verdict.state === 'auto'}
     <p class="alike">{t('staysDeleted')}</p>

@@ -101,11 +101,7 @@
     {#if file.transfer !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
         <X size={16} aria-hidden="true" />{t('stop')}
       </Button>{/if}
-    {#if canOpen}<Button
-        data-testid="open-file"
-        disabled={file.transfer !== null}
-        onclick={() => void file.open()}
-      >
+    {#if canOpen}<Button data-testid="open-file" disabled={file.transfer !== null} onclick={() => void file.open()}>
         <ExternalLink size={16} aria-hidden="true" />{t('open')}
       </Button>{/if}
     <Button

@@ -205,8 +205,7 @@ export class FileView {
   #report(saved: SaveOutcome): void {
     if (saved.outcome === 'given') {
       if (this.size > WHOLE_BYTES_MAX) this.status = t('browserSaves');
-    } else if (saved.outcome === 'saved')
-      this.status = t('savedTo', { path: saved.path });
+    } else if (saved.outcome === 'saved') this.status = t('savedTo', { path: saved.path });
     else if (saved.outcome === 'failed') this.transferError = saved.trouble ?? t('writeFailed');
   }
 

@@ -133,7 +133,15 @@ test('DM-1 the tray follows the system language, including the member’s phrase
   context.after(() => applyLanguage('en', []));
   applyLanguage('system', ['fr-FR', 'de-AT']);
   const writes = { underWay: 0, unconfirmed: 2, hereOnly: 2, isWhole: true, inherited: 0 };
-  const closing = closingOf({ readOnly: null, isMember: true, members: 3, joining: [], hints: [], unstored: [], writes });
+  const closing = closingOf({
+    readOnly: null,
+    isMember: true,
+    members: 3,
+    joining: [],
+    hints: [],
+    unstored: [],
+    writes,
+  });
   const status = parseStatus({ ...STATUS, hints: {}, closing });
   const facts = factsOf({ phase: 'running', status, conflicts: 1, safeModeReason: null });
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');

@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { KEPT_MS } from '../../../../main/editing/copy-folder.ts';
@@ -196,7 +205,10 @@ test('FI-72 an unchanged copy is deleted when the user is done, or a week after 
 
 test('FI-73 a file saved under another name becomes a new file beside the first', async (t) => {
   const { office, save, beside } = await opened(t);
-  const [taken, free] = [{ ...NAME, key: 'plans/Draft.xlsx' }, { ...NAME, key: 'plans/Draft 2.xlsx' }];
+  const [taken, free] = [
+    { ...NAME, key: 'plans/Draft.xlsx' },
+    { ...NAME, key: 'plans/Draft 2.xlsx' },
+  ];
   await office.benWrites('ben', taken);
   await save('1', beside('Draft.xlsx'));
   await office.restart();
@@ -232,7 +244,7 @@ test('FI-75 any key maps to a file name that is safe on every system', () => {
     '../..': '_',
     'a/..\\..\\x.txt': '.._.._x.txt',
     'con.txt': '_con.txt',
-    'LPT1': '_LPT1',
+    LPT1: '_LPT1',
     'run.exe. ': 'run.exe',
     'a.exe:b?.pdf': 'a.exe_b_.pdf',
     'photo\u202Egnp.exe': 'photo_gnp.exe',
@@ -260,7 +272,10 @@ test('FI-76 keeping both versions sends no bytes, and can be repeated after an i
   assert.deepEqual(await keepBoth(office.ada.moves, request, () => 'Ada'), ['plans/Budget (Ada).xlsx']);
   assert.deepEqual([await office.texts(), bytes < 10_000], [['ben'], true]);
   assert.ok((await office.texts({ ...NAME, key: 'plans/Budget (Ada).xlsx' })).join() === LARGE);
-  await assert.rejects(keepBoth(office.ada.moves, request, () => 'Ada'), { code: 'CHANGED_MEANWHILE' });
+  await assert.rejects(
+    keepBoth(office.ada.moves, request, () => 'Ada'),
+    { code: 'CHANGED_MEANWHILE' },
+  );
 });
 
 test('FI-77 a document is not merged automatically, even if its bytes are text', () => {
@@ -270,5 +285,9 @@ test('FI-77 a document is not merged automatically, even if its bytes are text',
     );
     return autoMerge(edits, base)?.value;
   };
-  assert.deepEqual(['text/plain', 'application/pdf', 'application/rtf'].map(merged), ['A\n\nb\n\nC\n', undefined, undefined]);
+  assert.deepEqual(['text/plain', 'application/pdf', 'application/rtf'].map(merged), [
+    'A\n\nb\n\nC\n',
+    undefined,
+    undefined,
+  ]);
 });

@@ -21,7 +21,8 @@ test('TS-4, HH-23 unknown hints make closing unsafe', () => {
   const inherited = inheritedHints({ counts: () => counts });
   const verdict = (): string => {
     const writes = withInherited({ underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true }, inherited());
-    return closingOf({ readOnly: null, isMember: true, members: 2, joining: [], hints: [], unstored: [], writes }).verdict;
+    return closingOf({ readOnly: null, isMember: true, members: 2, joining: [], hints: [], unstored: [], writes })
+      .verdict;
   };
   assert.equal(verdict(), 'waiting');
   counts = { ...NONE, hints: new Map([['ben', 2]]) };
