@@ -26,7 +26,7 @@ export class CopyFolder {
   readonly #ports: CopyPorts;
   readonly #onChange: () => void;
   #copies: readonly Copy[];
-  #watcher: FSWatcher | undefined;
+  readonly #watcher: FSWatcher | undefined;
   #timer: NodeJS.Timeout | undefined;
   #running: Promise<void> = Promise.resolve();
   #queued: Promise<void> | undefined;
