@@ -5,6 +5,7 @@ import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../editing/calls.ts';
 import type { Call } from '../engine/call.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
+import { LOCAL_CALLS, type LocalHost } from '../files/local/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
@@ -20,6 +21,7 @@ export type CallHost = BackupHost &
   EditingHost &
   FilesHost &
   LinksHost &
+  LocalHost &
   JobsHost &
   RecordsHost &
   SearchHost &
@@ -33,6 +35,7 @@ const DECLARED = {
   ...JOB_CALLS,
   ...FILE_CALLS,
   ...EDITING_CALLS,
+  ...LOCAL_CALLS,
   ...SEARCH_CALLS,
   ...LINK_CALLS,
   ...BACKUP_CALLS,

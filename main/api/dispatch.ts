@@ -90,7 +90,9 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     const stopEngine = backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
     if (stopEngine === undefined) return undefined;
     const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
+    const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
     return () => {
+      stopLocal();
       stopEngine();
       stopJobs();
     };

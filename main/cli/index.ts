@@ -11,6 +11,7 @@ const team = () => import('./team-commands.ts');
 const moving = () => import('./job-commands.ts');
 const editing = () => import('./editing-commands.ts');
 const linking = () => import('./link-commands.ts');
+const keeping = () => import('./local-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
 const finding = () => import('./doctor-commands.ts');
@@ -34,6 +35,8 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   history: async () => (await keys()).history,
   restore: async () => (await keys()).restore,
   where: async () => (await keys()).where,
+  keep: async () => (await keeping()).keep,
+  local: async () => (await keeping()).local,
   ls: async () => (await team()).ls,
   watch: async () => (await team()).watch,
   search: async () => (await team()).search,

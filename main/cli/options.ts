@@ -17,6 +17,7 @@ export const OPTIONS = {
   prefix: { type: 'string' },
   after: { type: 'string' },
   limit: { type: 'string' },
+  'bytes-max': { type: 'string' },
   bucket: { type: 'string' },
   key: { type: 'string' },
   sheet: { type: 'string' },

@@ -9,6 +9,7 @@ import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { LinkCalls } from './links.ts';
+import type { LocalCalls } from './local.ts';
 import type { Job, MoveCalls } from './moves.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { SearchCalls } from './search.ts';
@@ -26,6 +27,7 @@ export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
 export type * from './links.ts';
+export type * from './local.ts';
 export type * from './moves.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
@@ -44,6 +46,7 @@ export type Calls = RecordCalls &
   MoveCalls &
   FileCalls &
   EditingCalls &
+  LocalCalls &
   SearchCalls &
   LinkCalls &
   BackupCalls &
@@ -83,6 +86,8 @@ export type ApiEvent =
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
+  /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */
+  | { readonly type: 'local' }
   /** A member joined, left, went offline or came back. */
   | { readonly type: 'members' }
   /** A phone was added, removed, connected or disconnected. */

@@ -103,6 +103,23 @@ export interface Engine {
   stop(): Promise<void>;
 }
 
+/** The keys that this device stores for the team, and changes to the others. */
+export interface Ownership {
+  /** Whether this device is a primary of the key once all joins and leaves have completed. */
+  owns(bucket: BucketName, key: string): boolean;
+  ownsAll(bucket: BucketName): boolean;
+  /** Changes whenever the owners of a key may have changed. */
+  placementId(): string;
+  /**
+   * Replaces the buckets whose changes are reported for keys that this device does not own.
+   * @param handler Receives `undefined` if reports may have been lost.
+   */
+  follow(
+    buckets: readonly BucketName[],
+    handler: (name: { readonly bucket: BucketName; readonly key: string } | undefined) => void,
+  ): void;
+}
+
 /** The names that this device puts into its signed record. */
 export interface Profile {
   readonly name: string;
@@ -116,6 +133,7 @@ export interface Profile {
 export interface Membership {
   readonly gate: Gate;
   readonly engine: Engine;
+  readonly ownership: Ownership;
   records(): readonly MemberRecord[];
   /** Whether this member may admit the device. `again` means that it was a member before. */
   mayAdmit(joiner: MemberId): 'never' | 'first' | 'again';

@@ -25,7 +25,7 @@ import {
   storedTypeOf,
 } from '../formats/manifest.ts';
 import { keyIn, type Layout, quiet, restKeyIn, type Upload, type UploadName } from './layout.ts';
-import type { OpenedParts } from './opened-parts.ts';
+import type { LocalParts } from './local/local-copies.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
 import { Parts, type PartsEngine, sha256, type Writing } from './parts.ts';
 import { RecentParts } from './recent-parts.ts';
@@ -76,8 +76,8 @@ export interface FilesInit {
   readonly engine: PartsEngine;
   /** Returns the local disk space available for files. */
   readonly roomBytes: () => Promise<number>;
-  /** The local cache of opened files, and this member's id. */
-  readonly kept?: { readonly opened: OpenedParts; readonly self: string };
+  /** The local copies of parts that this device does not own. */
+  readonly local?: LocalParts;
   /** Tracks files whose parts may exist only on this device. */
   readonly scarce?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
   /** Tells whether all members understand format 2. Without it, files are written in format 1. */
@@ -94,18 +94,18 @@ export class Files {
   readonly #copies: PartCopies;
   readonly #recent = new RecentParts();
   readonly #roomBytes: () => Promise<number>;
-  readonly #opened: OpenedParts | undefined;
+  readonly #local: LocalParts | undefined;
 
-  constructor({ engine, roomBytes, kept, scarce, level }: FilesInit) {
+  constructor({ engine, roomBytes, local, scarce, level }: FilesInit) {
     this.scarce = scarce;
-    this.parts = new Parts(engine, kept);
+    this.parts = new Parts(engine, local);
     this.folders = new FolderQuota(engine, this.parts);
     this.#equal = new EqualLayout(this.parts);
     this.#chunked = new ChunkedLayout(engine, this.parts);
     this.#level = level;
     this.#copies = new PartCopies(this.parts);
     this.#roomBytes = roomBytes;
-    this.#opened = kept?.opened;
+    this.#local = local;
   }
 
   /** Returns the SHA-256 of each `PART_BYTES` that earlier attempts have stored from the start of the file. */
@@ -210,7 +210,7 @@ export class Files {
 
   /** Streams a file's bytes; `end` is exclusive. @throws ApiError `QUORUM_UNREACHABLE`. */
   async *read(manifest: Manifest, start = 0, end = manifest.size): AsyncGenerator<Buffer, void> {
-    await this.#opened?.touch(manifest.id);
+    await this.#local?.touch(manifest.id);
     const last = start < end ? Math.min(manifest.parts.length, partIndexAt(manifest, end - 1) + 1) : 0;
     const ahead: Promise<Buffer>[] = [];
     const first = partIndexAt(manifest, start);
@@ -230,7 +230,7 @@ export class Files {
    * @throws ApiError `QUORUM_UNREACHABLE`.
    */
   async readRange(manifest: Manifest, start: number, end: number): Promise<Buffer> {
-    await this.#opened?.touch(manifest.id);
+    await this.#local?.touch(manifest.id);
     const pieces = manifest.parts.flatMap(({ key, offset, size }, index) =>
       offset < end && start < offset + size
         ? this.#recent
@@ -293,7 +293,7 @@ export class Files {
 
   async #writePart(id: string, part: StoredPart, bytes: Uint8Array, writing: Writing): Promise<void> {
     if (writing.w === 'any') await this.scarce?.note(id);
-    await this.parts.write(part.key, bytes, writing);
+    await Promise.all([this.parts.write(part.key, bytes, writing), this.#local?.keepPart(id, part, bytes, 'upload')]);
     if (writing.w === undefined) this.#copies.note(id, part.key);
   }
 
@@ -323,7 +323,10 @@ export class Files {
         if (end > FILE_BYTES_MAX) throw tooLarge();
         if (end > room) room = await this.folders.mustFit(incoming, end);
         parts.push(there ?? own);
-        if (there !== undefined) continue;
+        if (there !== undefined) {
+          await this.#local?.keepPart(upload.id, there, bytes, 'upload');
+          continue;
+        }
         added += 1;
         // Recheck free space periodically: the file's size may be unknown, and other writes use the disk too.
         if (added % LOOK_EVERY === 0) await this.#mustHaveRoom();

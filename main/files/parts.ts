@@ -13,7 +13,7 @@ import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { type Manifest, partNameOf, type StoredPart } from '../formats/manifest.ts';
 import { manifestsIn } from './key-versions.ts';
-import type { OpenedParts } from './opened-parts.ts';
+import type { LocalParts } from './local/local-copies.ts';
 import { Semaphore } from './semaphore.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -58,14 +58,14 @@ const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
 
 export class Parts {
   readonly #engine: PartsEngine;
-  readonly #kept: { readonly opened: OpenedParts; readonly self: string } | undefined;
+  readonly #local: LocalParts | undefined;
   readonly #writes = new Semaphore(WRITES_AT_ONCE);
   readonly #reads = new Semaphore(READS_AT_ONCE);
 
-  /** @param kept The local cache of opened files, and this member's id. */
-  constructor(engine: PartsEngine, kept?: { readonly opened: OpenedParts; readonly self: string }) {
+  /** @param local The local copies of parts that this device does not own. */
+  constructor(engine: PartsEngine, local?: LocalParts) {
     this.#engine = engine;
-    this.#kept = kept;
+    this.#local = local;
   }
 
   /** @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
@@ -83,8 +83,8 @@ export class Parts {
     if (part === undefined) throw new RangeError(`A file of ${parts.length} parts has none with the number ${index}.`);
     const { key, hash } = part;
     const isGood = (bytes: Uint8Array): boolean => hash.equals(sha256(bytes));
-    const opened = await this.#kept?.opened.read(id, index);
-    if (opened !== undefined && isGood(opened)) return opened;
+    const copy = await this.#local?.readPart(id, part);
+    if (copy !== undefined) return copy;
     const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
     const ask = (isHere: boolean): Promise<Outcome> =>
       this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
@@ -95,11 +95,10 @@ export class Parts {
     const position = { part: String(index + 1), parts: String(parts.length) };
     if (outcome.kind === 'unreachable')
       throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
-    const { siblings, replies } = expect(outcome, 'read');
+    const { siblings } = expect(outcome, 'read');
     const good = siblings.find(({ value }) => value !== undefined && isGood(value))?.value;
     if (good !== undefined) {
-      if (this.#kept !== undefined && !replies.some(({ member }) => member === this.#kept?.self))
-        await this.#kept.opened.keep(id, index, good);
+      await this.#local?.keepPart(id, part, good, 'read');
       return Buffer.from(good.buffer, good.byteOffset, good.byteLength);
     }
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partOnNoDevice', position), { needed: 1, acks: 0, durable: 0 });

@@ -227,6 +227,7 @@ async function openMembership(
   return {
     gate: driver.gate,
     engine,
+    ownership: driver,
     records: () => driver.records(),
     mayAdmit: (joiner) => {
       const record = driver.records().find(({ member }) => member === joiner);

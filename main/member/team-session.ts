@@ -14,7 +14,7 @@ import { keepingFiles } from '../files/keeping-files.ts';
 import { Jobs } from '../jobs/jobs.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
-import { OpenedParts } from '../files/opened-parts.ts';
+import { LocalFiles } from '../files/local/local-files.ts';
 import { Parts as FileParts } from '../files/parts.ts';
 import { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { Links } from '../links/links.ts';
@@ -47,6 +47,7 @@ export interface TeamSession extends TeamServices {
   addresses(): readonly string[];
   readonly search: Pick<Search, 'find'>;
   readonly links: Links;
+  readonly local: LocalFiles;
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
   readonly jobs: Jobs;
@@ -147,9 +148,18 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   });
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
-  const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
+  const local = await LocalFiles.open({
+    engine,
+    ownership: membership.ownership,
+    store,
+    dataDir,
+    team: charter.team,
+    self: identity.signer.member,
+    roomBytes,
+    log: init.log,
+  });
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
-  const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce, level });
+  const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
   const moves = { ...movePortsOf(keepingFiles(engine, files)), self: identity.signer.member };
   const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
   const links = new Links({ engine, search });
@@ -196,7 +206,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
 
   return {
     charter,
-    engine,
+    engine: local.engine,
+    local,
     invite,
     lettingIn,
     invites,
@@ -221,6 +232,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       merging.stop();
       collector.stop();
       scarce.stop();
+      await local.stop();
       await search.stop();
       await engine.stop();
       await stopNetwork();

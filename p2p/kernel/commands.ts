@@ -430,3 +430,9 @@ export type Notice =
       readonly unsaved: string | undefined;
     }
   | { readonly kind: 'members' };
+
+/** A followed key changed on its owners. Without `name`, such notices may have been lost. */
+export interface ElsewhereNotice {
+  readonly kind: 'elsewhere';
+  readonly name: RowName | undefined;
+}

@@ -19,7 +19,7 @@ import type {
 } from '../ports.ts';
 import type { BucketName, Dot, KeyRef, MemberId, PartitionId, WritesOfActor } from '../types.ts';
 import type { Message } from '../wire/message.ts';
-import type { Command, Notice, Outcome } from './commands.ts';
+import type { Command, ElsewhereNotice, Notice, Outcome } from './commands.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Matches a result to the operation that requested it. Unique within a boot. */
@@ -103,6 +103,8 @@ export type Event =
   | { readonly kind: 'free-space'; readonly bytes: number }
   /** The host's current listening addresses. */
   | { readonly kind: 'addresses'; readonly addresses: readonly string[] }
+  /** The buckets whose changes this member wants to receive, also for keys that it does not own. */
+  | { readonly kind: 'follow'; readonly buckets: readonly string[] }
   /** The credentials that a peer presented when it connected. */
   | { readonly kind: 'credentials'; readonly from: MemberId; readonly bytes: Uint8Array }
   | { readonly kind: 'wake' };
@@ -121,7 +123,7 @@ export type Effect =
   | { readonly kind: 'commit'; readonly token: Token; readonly batch: readonly Mutation[] }
   | { readonly kind: 'lease'; readonly through: number }
   | { readonly kind: 'reply'; readonly token: Token; readonly outcome: Outcome }
-  | { readonly kind: 'notify'; readonly notice: Notice }
+  | { readonly kind: 'notify'; readonly notice: Notice | ElsewhereNotice }
   /**
    * Archives this outdated store intact and restarts with an empty one. `writes` may exist only in the archived store.
    */

@@ -2,11 +2,12 @@
  * Runs one node on the real ports. This is the engine's only asynchronous code: each port result becomes an event, and
  * each effect a port call.
  */
+import { toHex } from '../bytes/bytes.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { NodeConfig } from '../config.ts';
 import type { MergingKey } from '../gossip/merge-presence.ts';
 import type { Transfer } from '../handoff/partition-fetcher.ts';
-import type { Command, Notice, Outcome } from '../kernel/commands.ts';
+import type { Command, ElsewhereNotice, Notice, Outcome } from '../kernel/commands.ts';
 import type { Effect, Event, StoreAnswer, StoreFailure, StoreQuery, Token } from '../kernel/events.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/local-member.ts';
@@ -66,6 +67,7 @@ export class Driver {
   readonly #init: DriverInit;
   readonly #node: Node;
   readonly #replies = new Map<Token, (outcome: Outcome) => void>();
+  #onElsewhere: ((name: ElsewhereNotice['name']) => void) | undefined;
   readonly #listeners = new Set<(notice: Notice) => void>();
   #transport: Transport | undefined;
   /** Peers to introduce once a transport is attached. */
@@ -148,6 +150,33 @@ export class Driver {
       this.#listeners.delete(handler);
       this.#node.core.kernel.isWatched = this.#listeners.size > 0;
     };
+  }
+
+  /** Replaces the buckets whose changes are reported to `handler` if this member does not own the key. */
+  follow(buckets: readonly BucketName[], handler: (name: ElsewhereNotice['name']) => void): void {
+    this.#onElsewhere = handler;
+    this.#feed({ kind: 'follow', buckets });
+  }
+
+  /** Whether this member is a primary of the key once all joins and leaves have completed. */
+  owns(bucket: BucketName, key: string): boolean {
+    const { team } = this.#node.core;
+    const { partition } = team.keyRef(bucket, key);
+    return team.pendingPlacement.isPrimary(team.self, partition, team.buckets.settings(bucket).n);
+  }
+
+  /** Whether `owns` is true for every key of the bucket. */
+  ownsAll(bucket: BucketName): boolean {
+    const { self, partitions, pendingPlacement, buckets } = this.#node.core.team;
+    const { n } = buckets.settings(bucket);
+    for (let partition = 0; partition < partitions; partition += 1)
+      if (!pendingPlacement.isPrimary(self, partition, n)) return false;
+    return true;
+  }
+
+  /** Changes whenever the owners of a key may have changed. */
+  placementId(): string {
+    return toHex(this.#node.core.team.placementHash());
   }
 
   members(): readonly MemberSnapshot[] {
@@ -354,7 +383,8 @@ export class Driver {
         this.#replies.delete(effect.token);
         return undefined;
       case 'notify':
-        for (const listener of this.#listeners) listener(effect.notice);
+        if (effect.notice.kind === 'elsewhere') this.#onElsewhere?.(effect.notice.name);
+        else for (const listener of this.#listeners) listener(effect.notice);
         return undefined;
       case 'set-aside':
         return this.#init.setAside(effect.writes);

@@ -7,6 +7,7 @@
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { COLLECTION_ROWS } from '../fencing/collection-epoch.ts';
+import { ChangeFeed } from '../gossip/change-feed.ts';
 import { Gossip } from '../gossip/gossip.ts';
 import { LiveTyping } from '../gossip/live-typing.ts';
 import { MergePresence } from '../gossip/merge-presence.ts';
@@ -101,6 +102,7 @@ export class Node {
   readonly votes: CollectionVotes;
   readonly tombstoneCollector: TombstoneCollector;
   readonly #liveTyping: LiveTyping;
+  readonly #changeFeed: ChangeFeed;
   readonly #turns: ExchangeTurns;
   readonly #replica: Replica;
   readonly #replicaServer: ReplicaServer;
@@ -136,8 +138,10 @@ export class Node {
       for (const peer of team.alivePeers()) this.#versions.peerConnected(peer);
       this.#takePart();
     };
+    this.#changeFeed = new ChangeFeed(kernel, team);
     const replica: Replica = new Replica(kernel, team, fencing, reserve, {
       changed: (partition) => trees.changed(partition),
+      committed: (ref) => this.#changeFeed.committed(ref),
       damaged: (ref) => this.corruptionRepair.found(ref),
       replaced: (ref) => this.corruptionRepair.replaced(ref),
       dropped: (seen) => this.#dotAllocator.keyDropped(seen),
@@ -357,6 +361,8 @@ export class Node {
         return this.diskReserve.measured(event.bytes);
       case 'addresses':
         return this.members.moved(event.addresses);
+      case 'follow':
+        return this.#changeFeed.follow(event.buckets);
       case 'credentials':
         return this.members.offer(decodeRecords(event.bytes));
       case 'wake':
@@ -387,6 +393,7 @@ export class Node {
     if (message.kind === 'probe') return this.core.kernel.send(from, 'quorum', { kind: 'probe-reply', id: message.id });
     if (message.kind === 'merging') return this.mergePresence.receive(from, message);
     if (message.kind === 'typing') return this.#liveTyping.receive(from, message);
+    if (message.kind === 'follow' || message.kind === 'changed') return this.#changeFeed.receive(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
     if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
     if (!isCounted(message)) return this.core.kernel.finishRequest(from, message);
@@ -516,6 +523,7 @@ export class Node {
         this.#gossip.contact(member);
         this.core.peerStats.query(member);
         this.diskReserve.connected(member);
+        this.#changeFeed.peerConnected(member);
         this.#versions.peerConnected(member);
         this.#versionOffers.peerConnected(member);
         this.#hintedHandoff.drain(member);
@@ -528,6 +536,7 @@ export class Node {
       case 'moved':
         this.members.address(member, event.address);
         this.core.kernel.resendRequestsTo(member);
+        this.#changeFeed.peerConnected(member);
         break;
       case 'disconnected':
         detector.disconnected(member);

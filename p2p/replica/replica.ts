@@ -105,6 +105,8 @@ export interface ReplicaEvents {
    * damaged.
    */
   readonly dropped: (seen: CausalContext | undefined) => void;
+  /** A changed object was committed. */
+  readonly committed: (ref: KeyRef) => void;
   /** A damaged record was rewritten or dropped. */
   readonly replaced: (ref: KeyRef) => void;
   /** A key arrived without its history, and is either new or follows missed writes. */
@@ -438,6 +440,7 @@ export class Replica {
   }
 
   #announce(ref: KeyRef, before: KeyObject, after: KeyObject): void {
+    this.#on.committed(ref);
     this.#kernel.notify(() => {
       const visible = visibleSiblings(this.#team, ref, after);
       const [was, is] = [summarize(visibleSiblings(this.#team, ref, before), NO_HASH), summarize(visible, NO_HASH)];

@@ -27,6 +27,7 @@ export const BRIEFS_MAX = 256;
 export const FACT_NAME_BYTES = 1 + Math.max(MEMBER_BYTES_MAX, BUCKET_BYTES_MAX);
 /** Heartbeats and rumours in one message: about 1 KB. */
 export const NEWS_MAX = 16;
+export const FOLLOWED_BUCKETS_MAX = 1_024;
 export const PAGE_MAX = 10_000;
 export const LEAF_MAX = LEAVES_PER_PARTITION - 1;
 /** Partitions per Merkle tree request. */

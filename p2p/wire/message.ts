@@ -196,6 +196,10 @@ export const messages = {
     isOpen: flag,
     unsaved: text(bounds.UNSAVED_BYTES_MAX),
   }),
+  /** Replaces the buckets whose changes the sender wants to receive: see `gossip/change-feed.ts`. */
+  follow: notice(74, { buckets: list(bucket, limits.FOLLOWED_BUCKETS_MAX) }),
+  /** A key that the receiver follows but does not own has changed on the sender. */
+  changed: notice(75, { bucket, key }),
   /** A broadcast heartbeat, with the member's own record if that changed. */
   heartbeat: gossip(13, {
     member,

@@ -250,6 +250,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     { id, entries: list(fc.record({ bucket, entry }, plain)), isMore: fc.boolean(), answersFor },
     plain,
   ),
+  follow: fc.record({ buckets: fc.array(bucket, { maxLength: 4 }) }, plain),
+  changed: fc.record({ bucket, key }, plain),
   merging: fc.record({ bucket, key, isOn: fc.boolean() }, plain),
   typing: fc.record({ bucket, key, window: text(8), isOpen: fc.boolean(), unsaved: text() }, plain),
   heartbeat: fc.record({ member, heartbeat, boot: text(8), record: optional(bytes()) }, plain),

@@ -70,6 +70,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     files: [
       'test/cluster/copies.test.ts',
       'test/cluster/departures.test.ts',
+      'test/cluster/local-copies.test.ts',
       'test/cluster/old-backup.test.ts',
       'test/cluster/ring-change.test.ts',
     ],

@@ -318,7 +318,7 @@ export class SimMember {
       case 'reply':
         return this.#reply(effect.token, effect.outcome);
       case 'notify':
-        return this.#init.notice(effect.notice);
+        return effect.notice.kind === 'elsewhere' ? undefined : this.#init.notice(effect.notice);
       case 'drop':
         return this.#init.drop(effect.member);
       case 'set-aside':

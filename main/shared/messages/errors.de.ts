@@ -21,6 +21,8 @@ export default {
     listMayBeIncomplete: 'Es sind zu wenige Geräte erreichbar, um sicher zu sein, dass kein Eintrag fehlt.',
     tooManyTransfers: 'Es laufen zu viele Exporte und Importe. Versuchen Sie es noch einmal.',
     transferEnded: 'Dieser Export oder Import ist beendet.',
+    tooManyKept:
+      'Dieses Gerät behält schon { $max } Dateien und Ordner. Behalten Sie einen ganzen Ordner statt seiner Dateien.',
     noSuchFileVersion: 'Diese Version gibt es nicht, oder sie ist keine Datei.',
     uploadExpired: 'Das Hochladen wurde nicht begonnen oder ist abgelaufen. Beginnen Sie von vorn.',
     diskFullDuringUpload: 'Auf diesem Gerät ist kein Platz für den Rest der Datei.',

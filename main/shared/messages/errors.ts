@@ -23,6 +23,7 @@ export const t = translator('memberErrors', {
   listMayBeIncomplete: 'Too few devices are there to be sure that no record is missing.',
   tooManyTransfers: 'Too many exports and imports at once; try again.',
   transferEnded: 'This export or import is over.',
+  tooManyKept: 'This device keeps { $max } files and folders already. Keep a whole folder instead of its files.',
   noSuchFileVersion: 'There is no such version, or it is no file.',
   uploadExpired: 'Nobody has begun this upload, or it has expired: begin it again.',
   diskFullDuringUpload: 'The disk of this device has no room for the rest of the file.',

@@ -39,7 +39,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    session: { jobs: { onChange: () => () => undefined } },
+    session: { local: { onChange: () => () => undefined }, jobs: { onChange: () => () => undefined } },
   } as unknown as Backend;
   return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity };
 }

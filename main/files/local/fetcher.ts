@@ -1,0 +1,83 @@
+/** Fetches the parts of kept files that this device neither owns nor has. The engine paces them behind other requests. */
+import { PARTS_BUCKET } from '../../../p2p/index.ts';
+import type { KeyName, LocalCopies as Report } from '../../contract/index.ts';
+import type { Ownership } from '../../engine/engine.ts';
+import type { Manifest } from '../../formats/manifest.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { hasCode } from '../../shared/reads.ts';
+import type { Parts } from '../parts.ts';
+import { partName } from './copy-folder.ts';
+import { manifestsIn } from './key-copy.ts';
+import type { LocalCopies } from './local-copies.ts';
+import type { OwnStore } from './own-store.ts';
+import { WorkQueue } from './work-queue.ts';
+
+export interface FetcherInit {
+  readonly copies: LocalCopies;
+  readonly own: Pick<OwnStore, 'partsOf'>;
+  readonly ownership: Pick<Ownership, 'owns'>;
+  /** Reading a part copies it. */
+  readonly parts: Pick<Parts, 'read'>;
+  readonly isKept: (name: KeyName) => boolean;
+  /** Called if the key's copy is missing or damaged. */
+  readonly onLost: (name: KeyName) => void;
+  readonly onBlocked: (reason: NonNullable<Report['blockedBy']>) => void;
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Leaves most of the member's read slots to people. */
+const PARTS_AT_ONCE = 2;
+
+export class Fetcher {
+  readonly queue: WorkQueue<KeyName>;
+  readonly #init: FetcherInit;
+
+  constructor(init: FetcherInit) {
+    this.#init = init;
+    this.queue = new WorkQueue((name) => this.#fetch(name).finally(init.onChange), init.onError);
+  }
+
+  /** Returns false if a part is still missing. */
+  async #fetch(name: KeyName): Promise<boolean> {
+    const { copies, isKept, onLost, signal } = this.#init;
+    const record = copies.ledger.recordOf(name);
+    if (record === undefined || record.files.length === 0 || !isKept(name)) return true;
+    const copy = await copies.readKey(name);
+    if (copy === undefined) onLost(name);
+    // A new version has its own task.
+    const isWanted = (): boolean => !signal.aborted && isKept(name) && copies.ledger.recordOf(name) === record;
+    let isWhole = true;
+    for (const manifest of manifestsIn(copy?.siblings ?? [])) {
+      const missing = await this.#missing(manifest);
+      if (missing.length === 0) continue;
+      await eachLimit(missing, PARTS_AT_ONCE, async (index) => {
+        if (isWanted()) await this.#fetchPart(manifest, index);
+      });
+      isWhole &&= (await this.#missing(manifest)).length === 0;
+    }
+    return isWhole || !isWanted();
+  }
+
+  /** Owned parts are left to replication. */
+  async #fetchPart(manifest: Manifest, index: number): Promise<void> {
+    const { copies, ownership, parts, onBlocked } = this.#init;
+    const part = manifest.parts[index];
+    if (part === undefined || ownership.owns(PARTS_BUCKET, part.key)) return;
+    if (!(await copies.hasRoomFor(part.size))) return onBlocked('disk-full');
+    await parts.read(manifest, index, false).catch((error: unknown) => {
+      if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+      onBlocked('offline-devices');
+    });
+  }
+
+  /** The indexes of the missing parts. A stored part that this device does not own counts, since handoff removes it. */
+  async #missing(manifest: Manifest): Promise<readonly number[]> {
+    const { copies, own, ownership } = this.#init;
+    const [copied, stored] = await Promise.all([copies.partsOf(manifest.id), own.partsOf(manifest)]);
+    return manifest.parts.flatMap((part, index) =>
+      copied.has(partName(part)) || (stored.has(part.key) && ownership.owns(PARTS_BUCKET, part.key)) ? [] : [index],
+    );
+  }
+}

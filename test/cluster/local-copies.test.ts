@@ -1,0 +1,157 @@
+/** Tests local copies in a team that grows from three members to five, in a bucket with three copies of each key. */
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { promisify } from 'node:util';
+import type { LocalCopies, LocalFile } from '../../main/contract/index.ts';
+import type { RunningMember } from './member-harness.ts';
+import { LAUNCHER, removeDir, samePlace, soon, startMember, startTeam, temporaryDir } from './member-harness.ts';
+import { allSeeAll, answered, writeToAll } from './team-steps.ts';
+
+const BUCKET = '/v1/buckets/docs';
+const [ADDER, KEEPER, WRITER] = [0, 1, 2];
+const EARLY = randomBytes(8_000_000);
+const FIRST = randomBytes(8_000_000);
+const SECOND = Buffer.concat([FIRST.subarray(0, 4_000_000), randomBytes(1_000), FIRST.subarray(4_000_000)]);
+const SMALL = randomBytes(300_000);
+
+let dir: string;
+let members: RunningMember[] = [];
+/** Keys that neither the adder nor the keeper owns. */
+let [large, small] = ['', ''];
+
+before(async () => {
+  dir = await temporaryDir();
+  members = await startTeam(dir, 3);
+});
+after(async () => {
+  await Promise.all(members.map((member) => member.kill()));
+  await removeDir(dir);
+});
+
+function at(index: number): RunningMember {
+  return members[index] ?? assert.fail('no such member');
+}
+
+const pathOf = (key: string): string => `${BUCKET}/keys/${encodeURIComponent(key)}`;
+const copiesAt = async (index: number): Promise<LocalCopies> => (await at(index).ask('GET', '/v1/local')).json();
+const fileAt = async (index: number, key: string): Promise<LocalFile> =>
+  (await at(index).ask('GET', `${pathOf(key)}/local`)).json();
+
+async function ringleaf(index: number, ...words: readonly string[]): Promise<string> {
+  const args = [LAUNCHER, ...words, '--data-dir', at(index).dataDir];
+  return (await promisify(execFile)(process.execPath, args)).stdout;
+}
+
+async function contextOf(key: string): Promise<Record<string, string>> {
+  const read = await answered(() => at(WRITER).ask('GET', pathOf(key), { headers: { accept: 'application/json' } }));
+  return { 'x-causal-context': read.json().context };
+}
+
+async function write(index: number, key: string, body: Buffer, headers = {}): Promise<void> {
+  await writeToAll(at(index), pathOf(key), { body, headers: { 'content-type': 'application/pdf', ...headers } });
+}
+
+function untilHere(index: number, key: string, { length }: Buffer, kept: LocalFile['kept']): Promise<void> {
+  const expected = { key, state: 'here', kept, size: length, bytesHere: length };
+  return soon(async () => assert.deepEqual(await fileAt(index, key), expected));
+}
+
+async function foreignKeys(count: number): Promise<readonly string[]> {
+  const keys: string[] = [];
+  for (let number = 0; keys.length < count && number < 1_000; number += 1) {
+    const key = `plans/${number}.pdf`;
+    const { primaries } = (await at(ADDER).ask('GET', `${pathOf(key)}/placement`)).json();
+    if (![ADDER, KEEPER].some((index) => primaries.includes(at(index).memberId))) keys.push(key);
+  }
+  return keys;
+}
+
+async function restart(index: number): Promise<void> {
+  members[index] = await startMember(at(index).dataDir, `m${index + 1}`, samePlace(at(index)));
+}
+
+/** Stops all members, and checks that one of them lists and opens the files after starting alone. */
+async function opensAlone(index: number, files: Readonly<Record<string, Buffer>>): Promise<void> {
+  await Promise.all(members.map((member) => member.stop()));
+  await restart(index);
+  const listed: { key: string; size: number }[] = (await at(index).ask('GET', `${BUCKET}/keys?here=true`)).json().keys;
+  for (const [key, bytes] of Object.entries(files)) {
+    assert.equal(listed.find((row) => row.key === key)?.size, bytes.length, key);
+    const read = await at(index).ask('GET', `${pathOf(key)}?here=true`);
+    assert.equal(read.status, 200, key);
+    assert.ok(read.bytes.equals(bytes), key);
+  }
+  await Promise.all([...members.keys()].filter((other) => other !== index).map(restart));
+  await allSeeAll(members);
+}
+
+test('FI-51 a team of three makes no local copies', async () => {
+  assert.match(await ringleaf(KEEPER, 'keep', 'docs', 'plans/', '--folder'), /folder +docs +plans\//);
+  await write(ADDER, 'plans/early.pdf', EARLY);
+  await untilHere(KEEPER, 'plans/early.pdf', EARLY, 'folder');
+  for (const { dataDir } of members) assert.equal(existsSync(join(dataDir, 'local')), false);
+});
+
+test('FI-56 a kept file stays complete when the ring changes', async () => {
+  for (const name of ['m4', 'm5']) {
+    const { invite } = (await at(ADDER).ask('POST', '/v1/invites')).json();
+    members.push(await startMember(join(dir, name), name, ['--join', invite]));
+  }
+  await allSeeAll(members);
+  await soon(async () => {
+    const { keptBytes, waiting } = await copiesAt(KEEPER);
+    assert.ok(keptBytes > 300_000 && keptBytes < EARLY.length && waiting === 0, `${keptBytes} bytes`);
+  });
+  await untilHere(KEEPER, 'plans/early.pdf', EARLY, 'folder');
+});
+
+test('FI-50 the device that added a file opens it alone', async () => {
+  [large = '', small = ''] = await foreignKeys(2);
+  await write(ADDER, large, FIRST);
+  await write(ADDER, small, SMALL);
+  await untilHere(ADDER, large, FIRST, null);
+  await untilHere(ADDER, small, SMALL, null);
+  await opensAlone(ADDER, { [large]: FIRST, [small]: SMALL });
+});
+
+test('CL-205 `local` lists which keys are on this device', async () => {
+  assert.match(await ringleaf(ADDER, 'local', 'docs', large), /\.pdf +here +8000000 +8000000\n/);
+  assert.match(await ringleaf(ADDER, 'local', '--bytes-max', '900000000'), /of at most 900000000 other bytes/);
+  assert.equal((await fileAt(WRITER, large)).state, 'elsewhere');
+});
+
+test('FI-54 a device that keeps a folder opens a later version alone', async () => {
+  await untilHere(KEEPER, large, FIRST, 'folder');
+  await write(WRITER, large, SECOND, await contextOf(large));
+  await untilHere(KEEPER, large, SECOND, 'folder');
+  await opensAlone(KEEPER, { [large]: SECOND, [small]: SMALL, 'plans/early.pdf': EARLY });
+});
+
+test('FI-54 a device that was off catches up on a kept folder', async () => {
+  await at(KEEPER).stop();
+  await write(WRITER, small, EARLY.subarray(0, 1_000), await contextOf(small));
+  await restart(KEEPER);
+  await untilHere(KEEPER, small, EARLY.subarray(0, 1_000), 'folder');
+  await allSeeAll(members);
+});
+
+test('FI-55 a kept folder follows its rename', async () => {
+  await ringleaf(WRITER, 'mv', 'docs', 'plans/', 'docs', 'drafts/', '--folder');
+  await soon(async () => assert.deepEqual((await copiesAt(KEEPER)).kept, [{ bucket: 'docs', prefix: 'drafts/' }]));
+  await untilHere(KEEPER, large.replace('plans', 'drafts'), SECOND, 'folder');
+});
+
+test('FI-55 a kept file follows its move', async () => {
+  await ringleaf(ADDER, 'keep', 'docs', 'drafts/early.pdf');
+  await ringleaf(WRITER, 'mv', 'docs', 'drafts/early.pdf', 'docs', 'drafts/late.pdf');
+  await untilHere(ADDER, 'drafts/late.pdf', EARLY, 'file');
+});
+
+test('FI-53 the copies of deleted files are freed', async () => {
+  await ringleaf(WRITER, 'del-all', 'docs', 'drafts/');
+  await soon(async () => assert.deepEqual([(await copiesAt(KEEPER)).bytes, (await copiesAt(ADDER)).bytes], [0, 0]));
+});
