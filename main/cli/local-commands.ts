@@ -28,7 +28,9 @@ export async function local(call: Invocation): Promise<ExitCode> {
   const page = (await call.client.json({ path: at('buckets', bucket, 'local'), query })) as Result<'localFiles'>;
   const rows = page.files.map((file) => [showName(file.key), file.state, file.kept ?? '', file.bytesHere, file.size]);
   const more = page.next === undefined ? '' : `more: --after ${page.next}\n`;
-  call.out(call.json ? `${JSON.stringify(page)}\n` : table(['key', 'state', 'kept', 'bytes here', 'size'], rows) + more);
+  call.out(
+    call.json ? `${JSON.stringify(page)}\n` : table(['key', 'state', 'kept', 'bytes here', 'size'], rows) + more,
+  );
   return 0;
 }
 

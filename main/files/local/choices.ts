@@ -97,5 +97,7 @@ export class Choices {
 }
 
 function rowOf(place: KeptPlace): string {
-  return ROWS + JSON.stringify('key' in place ? ['key', place.bucket, place.key] : ['prefix', place.bucket, place.prefix]);
+  return (
+    ROWS + JSON.stringify('key' in place ? ['key', place.bucket, place.key] : ['prefix', place.bucket, place.prefix])
+  );
 }

@@ -3,6 +3,7 @@
  * name, so a name stands for complete contents; readers still verify the hash.
  *
  *     local/TEAM/ID-OF-A-FILE/HASH-SIZE   a part, shared by the file's versions
+ *     local/TEAM/ID-OF-A-FILE/upload      empty; some parts are still waiting for their manifest
  *     local/TEAM/HASH-OF-A-NAME.key       a key: see key-copy.ts
  *
  * An item is a key's file or a folder of parts. Its modification time is the time of its last use.
@@ -17,6 +18,7 @@ import { decodeHead, decodeKeyCopy, headLength, type KeyCopy, type KeyHead } fro
 const DIR = 'local';
 /** Releases up to 8983cfe2 cached parts here. */
 const EARLIER_DIR = 'opened';
+export const UPLOAD_MARK = 'upload';
 const KEY_SUFFIX = '.key';
 const UNFINISHED_SUFFIX = '.tmp';
 const HEAD_BYTES_USUAL = 2_048;
@@ -117,6 +119,10 @@ export class CopyFolder {
     const target = join(this.#dir, ...path);
     await mkdir(dirname(target), { recursive: true });
     await rename(join(this.#dir, prepared), target);
+  }
+
+  async markUpload(item: string): Promise<void> {
+    await writeFile(join(this.#dir, item, UPLOAD_MARK), '');
   }
 
   remove(...path: readonly string[]): Promise<void> {

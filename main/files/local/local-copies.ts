@@ -9,7 +9,7 @@ import type { Ownership } from '../../engine/engine.ts';
 import type { StoredPart } from '../../formats/manifest.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { Semaphore } from '../semaphore.ts';
-import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart } from './copy-folder.ts';
+import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
 import { encodeKeyCopy, headOf, manifestsIn, type KeyCopy } from './key-copy.ts';
 import { Ledger } from './ledger.ts';
 import type { OwnStore } from './own-store.ts';
@@ -85,6 +85,7 @@ export class LocalCopies {
         if ((await folder.stat(item, name)) !== undefined) return;
         await folder.install(prepared, item, name);
         this.ledger.setSize(item, (this.ledger.sizeOf(item) ?? 0) + bytes.length);
+        if (source === 'upload') await folder.markUpload(item);
       },
     });
   }
@@ -119,10 +120,15 @@ export class LocalCopies {
       install: async (prepared) => {
         await this.#init.folder.install(prepared, item);
         const known = this.ledger.recordOf(copy)?.dots ?? [];
-        const added = copy.siblings.filter(({ dot, writtenBy }) => writtenBy === this.#init.self && !known.includes(dot));
-        for (const { id } of manifestsIn(added)) this.#uploadingUntil.delete(fileItem(id));
+        const added = copy.siblings.filter(
+          ({ dot, writtenBy }) => writtenBy === this.#init.self && !known.includes(dot),
+        );
         for (const file of this.ledger.setKey(headOf(copy))) this.#pruneIn(file, RELEASED_MS);
         this.ledger.setSize(item, bytes.length);
+        for (const { id } of manifestsIn(added)) {
+          this.#uploadingUntil.delete(fileItem(id));
+          await this.#init.folder.remove(fileItem(id), UPLOAD_MARK);
+        }
       },
     });
   }
@@ -231,7 +237,7 @@ export class LocalCopies {
 
   /** Returns false if fewer than `bytes` could be freed. */
   async #evict(bytes: number, spared: string | undefined): Promise<boolean> {
-    for (let left = bytes; left > 0; ) {
+    for (let left = bytes; left > 0;) {
       const victim = this.ledger.victim(spared);
       if (victim === undefined) return false;
       left -= this.ledger.sizeOf(victim) ?? 0;
@@ -247,7 +253,7 @@ export class LocalCopies {
   }
 
   async #load(): Promise<void> {
-    const { folder } = this.#init;
+    const { folder, wallMs } = this.#init;
     await folder.removeObsolete();
     const found: { readonly item: string; readonly bytes: number; readonly usedMs: number }[] = [];
     await eachLimit(await folder.list(), LOADED_AT_ONCE, async (item) => {
@@ -258,13 +264,16 @@ export class LocalCopies {
         found.push({ item, bytes: size, usedMs });
         return;
       }
-      const bytes = bytesOf(await folder.list(item));
+      const names = await folder.list(item);
+      const bytes = bytesOf(names);
       if (bytes === 0) return folder.remove(item).catch(() => undefined);
       found.push({ item, bytes, usedMs });
-      // The previous run may have stopped before pruning, or during an upload that will be resumed.
-      this.#pruneIn(item, Math.min(UPLOAD_MS, Math.max(HANDOFF_MS, usedMs + UPLOAD_MS - this.#init.wallMs())));
+      if (names.includes(UPLOAD_MARK)) this.#uploadingUntil.set(item, Math.min(usedMs, wallMs()) + UPLOAD_MS);
     });
     for (const { item, bytes } of found.toSorted((a, b) => a.usedMs - b.usedMs)) this.ledger.setSize(item, bytes);
+    // The previous run may have stopped before pruning. Files in use can wait, so that the start stays cheap.
+    for (const file of this.ledger.files)
+      this.#pruneIn(file, this.ledger.usersOf(file).length === 0 ? RELEASED_MS : HANDOFF_MS);
   }
 }
 

@@ -42,7 +42,10 @@ export function withLocalCopies(init: OfflineInit): Engine {
         case 'buckets':
           return outcome.then((found) =>
             found.kind === 'buckets' && found.partial.length > 0
-              ? { ...found, buckets: [...new Set([...found.buckets, ...init.copies.ledger.buckets])].toSorted(compareText) }
+              ? {
+                  ...found,
+                  buckets: [...new Set([...found.buckets, ...init.copies.ledger.buckets])].toSorted(compareText),
+                }
               : found,
           );
         default:
@@ -59,7 +62,11 @@ function isFileValue(key: string, contentType: string): boolean {
   return essenceOf(contentType) !== 'application/octet-stream' || /\.[a-z]\w{0,7}$/i.test(key);
 }
 
-function wantsCopy({ follower }: OfflineInit, name: KeyName, values: readonly { readonly contentType: string }[]): boolean {
+function wantsCopy(
+  { follower }: OfflineInit,
+  name: KeyName,
+  values: readonly { readonly contentType: string }[],
+): boolean {
   return values.some(({ contentType }) => isFileValue(name.key, contentType)) && follower.needsCopy(name, values);
 }
 
@@ -113,7 +120,8 @@ async function withCopiedRows(
   const listed = new Set(page.entries.map(({ key }) => key));
   const partial = new Set(page.partial);
   const isInPage = (key: string): boolean =>
-    (after === undefined || compareText(key, after) > 0) && (page.next === undefined || compareText(key, page.next) <= 0);
+    (after === undefined || compareText(key, after) > 0) &&
+    (page.next === undefined || compareText(key, page.next) <= 0);
   const rows = copies.ledger
     .recordsIn(bucket)
     .filter(({ key }) => key.startsWith(prefix) && !listed.has(key) && isInPage(key))

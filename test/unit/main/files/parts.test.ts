@@ -12,9 +12,7 @@ import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
 const MANIFEST = manifestFor(PARTS, 'a/b');
 
-function filesWith(
-  answer: (index: number) => Buffer | undefined,
-): { readonly files: Files; readonly asked: number[] } {
+function filesWith(answer: (index: number) => Buffer | undefined): { readonly files: Files; readonly asked: number[] } {
   const asked: number[] = [];
   const execute = (command: Command): Promise<Outcome> => {
     assert.ok(command.kind === 'get');
