@@ -25,6 +25,7 @@ test('DM-155 Open hands a working copy to its program, and each save becomes a v
   const first = workbook();
   await writeToAll(ben, KEY, { headers, body: first });
   await writeToAll(ben, `${KEYS}/setup.exe`, { body: workbook().subarray(0, 99) });
+  await writeToAll(ben, `${KEYS}/stock.csv`, { headers: { 'content-type': 'text/csv' }, body: 'bolts,4' });
   const { invite } = (await ben.ask('POST', '/v1/invites', { body: '{}' })).json();
   const holds = (path: string, key = KEY): Promise<void> =>
     soon(async () => assert.ok((await answered(() => ben.ask('GET', key))).bytes.equals(readFileSync(path))));
@@ -46,7 +47,12 @@ test('DM-155 Open hands a working copy to its program, and each save becomes a v
     await page.getByTestId('nav-team').waitFor();
     await soon(async () => assert.equal((await ben.ask('GET', '/v1/status')).json().closing.verdict, 'safe'));
 
+    await goTo(page, '#/keys/files/stock.csv');
+    writeFileSync((await handedBy('open-file'))[1], 'bolts,5');
+    await page.getByTestId('editor').getByText('bolts,5').waitFor();
+    await screenshotThemes(page, 'editing-text');
     await goTo(page, '#/keys/files/setup.exe');
+    await page.getByTestId('file').waitFor();
     assert.equal((await handedBy('open-file'))[0], 'show', 'a program is never launched');
     await goTo(page, '#/keys/files/Budget.xlsx');
     await page.getByTestId('edit-status').waitFor({ state: 'detached' });
@@ -55,6 +61,11 @@ test('DM-155 Open hands a working copy to its program, and each save becomes a v
     writeFileSync(path, workbook());
     await holds(path);
     await page.getByTestId('edit-status').getByText('Your last save is stored.').waitFor();
+
+    await page.getByTestId('open-history').click();
+    await page.getByTestId('history-version').first().click();
+    assert.ok(readFileSync((await handedBy('open-version'))[1]).equals(first), 'an earlier version opens too');
+    await page.keyboard.press('Escape');
 
     const theirs: string = (await ben.ask('POST', `${KEY}/edit`)).json().path;
     const lock = join(dirname(theirs), '~$Budget.xlsx');

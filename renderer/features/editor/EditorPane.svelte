@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { isFile } from '../../../main/shared/content-type.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
@@ -31,6 +32,7 @@
   $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
   let showHistory = $state(false);
   const fileArea = () => import('../files/FileArea.svelte');
+  const textFileBar = () => import('../files/editing/TextFileBar.svelte').catch(() => null);
   let body = $state<EntryBody>();
 
   function togglePanel(): void {
@@ -131,6 +133,15 @@
       onRetry={() => void entry.load()}
     />
   {:else}
+    {#if !entry.binary && entry.current !== null && isFile(entry.current.contentType)}
+      {#key JSON.stringify([bucket, entryKey])}
+        {#await textFileBar() then bar}
+          {#if bar !== null}
+            <bar.default name={{ bucket, key: entryKey }} canOpen={!entry.dirty && !entry.inConflict} />
+          {/if}
+        {/await}
+      {/key}
+    {/if}
     <div class="body">
       {#if entry.binary}
         {@const { current: version, read } = entry}

@@ -33,7 +33,7 @@
     addressOf: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
     save: saveFile,
     open: app.desktop.isAvailable
-      ? (of: KeyName, options: Required<SaveOptions>) => openWorkingCopy(app.client, of, options)
+      ? (of: KeyName, options: SaveOptions) => openWorkingCopy(app.client, of, options)
       : null,
     showsPdf: navigator.pdfViewerEnabled && !app.desktop.isAvailable,
     notify,

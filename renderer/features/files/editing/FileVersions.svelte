@@ -4,12 +4,12 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { messageOf } from '../../../client/client.ts';
   import { formatNames } from '../../../client/history-text.ts';
+  import { formatTimestamp } from '../../../client/timestamps.ts';
   import { writerOf, writerText } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
   import { formatSize } from '../../../ui/size.ts';
-  import { exactTime } from '../../../ui/time.ts';
   import { sizeOf } from '../file-view.svelte.ts';
   import OpenVersion from './OpenVersion.svelte';
   import { t } from './messages.ts';
@@ -55,7 +55,7 @@
       <li data-testid="file-version">
         <p id="{id}-{index}">
           <strong>{writerText(writerOf(version))}</strong>
-          <span>{exactTime(version.writtenAt)} · {formatSize(sizeOf(version))}</span>
+          <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(sizeOf(version))}</span>
         </p>
         <OpenVersion {name} {version} describedBy="{id}-{index}" />
         {#if canResolve}<Button

@@ -14,6 +14,7 @@ export default {
     eachSave: 'Jedes Speichern dort ergibt eine neue Version.',
     storing: 'Ihre Änderungen werden übernommen …',
     stored: 'Ihr letzter Stand ist übernommen.',
+    openInProgram: 'Im zugehörigen Programm öffnen',
     done: 'Fertig',
     notStored: 'Ihr letzter Stand ist nicht übernommen.',
     keptAt: 'Ringleaf versucht es weiter. Ihre Änderungen bleiben in { $path }',

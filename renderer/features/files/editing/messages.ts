@@ -12,6 +12,7 @@ export const t = translator('file-editing', {
   eachSave: 'Each save there becomes a new version.',
   storing: 'Your save is being stored…',
   stored: 'Your last save is stored.',
+  openInProgram: 'Open in its program',
   done: 'Done',
   notStored: 'Your last save is not stored.',
   keptAt: 'Ringleaf keeps trying. Your changes stay in { $path }',

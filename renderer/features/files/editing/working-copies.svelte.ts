@@ -14,12 +14,12 @@ const PROGRESS_MS = 300;
 export async function openWorkingCopy(
   client: Pick<Client, 'edit' | 'endEdit'>,
   name: KeyName,
-  { signal, onProgress }: Required<SaveOptions>,
+  { signal, onProgress }: SaveOptions = {},
 ): Promise<void> {
-  while (!signal.aborted) {
+  while (signal?.aborted !== true) {
     const copy = await client.edit({ ...name, waitMs: PROGRESS_MS });
     if (copy.state !== 'fetching') return launchCopy(copy.path, 'open');
-    onProgress(copy.bytes);
+    onProgress?.(copy.bytes);
   }
   await client.endEdit(name);
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import {
   appendFileSync,
   existsSync,
@@ -44,6 +45,21 @@ test('FI-65 each settled save replaces the one before, at any size', async (t) =
     assert.ok((await office.texts()).join() === text);
   }
   assert.deepEqual([office.states, office.editing.list()[0]?.saves], [['stored'], 4], 'unchanged bytes write nothing');
+});
+
+test('FI-65 a save of a large file writes only the parts that changed, also after a move', async (t) => {
+  const { office, save } = await opened(t);
+  const text = randomBytes(4_000_000).toString('hex');
+  await save(text);
+  await moveKey(office.ada.moves, NAME, MOVED);
+  let bytes = 0;
+  office.around = (command, run) => {
+    if (command.kind === 'put') bytes += command.value?.length ?? 0;
+    return run();
+  };
+  await save(`${text} and more`);
+  assert.ok((await office.texts(MOVED)).join() === `${text} and more`);
+  assert.ok(bytes < 2 * 1024 * 1024, `${bytes} bytes were written`);
 });
 
 test('FI-66 a save never replaces a version that it has not seen', async (t) => {

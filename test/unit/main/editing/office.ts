@@ -117,7 +117,11 @@ export class Office {
       nameOf: (member: string) => member,
       members: () => [],
     } as unknown as Engine;
-    const files = new Files({ engine, roomBytes: () => Promise.resolve(Infinity) });
+    const files = new Files({
+      engine,
+      roomBytes: () => Promise.resolve(Infinity),
+      level: { reach: () => Promise.resolve(true) },
+    });
     return { id: 'team', engine, files, moves: movePortsOf(keepingFiles(engine, files)) };
   }
 }
