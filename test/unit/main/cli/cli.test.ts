@@ -784,7 +784,7 @@ test('CL-165 a large text gets no charset', async () => {
 test('CL-166 each command has help, and starts nothing', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
   const all = await run(dir, '--help');
-  const names = [...all.out.matchAll(/^ringleaf (\w+)/gm)].map(([, name = '']) => name);
+  const names = [...all.out.matchAll(/^ringleaf ([\w-]+)/gm)].map(([, name = '']) => name);
   assert.ok(names.length > 20);
   assert.deepEqual(
     names.map((name) => helpOf(name)?.startsWith(`ringleaf ${name}`)),
