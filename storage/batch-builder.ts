@@ -15,22 +15,29 @@ import {
   hintKey,
   hintChunksRange,
   indexKey,
+  isHintKey,
   leavesRange,
   marksKey,
-  parseObjectKey,
+  objectKey,
   chunksRange,
   rowsRange,
   systemKey,
+  targetOf,
   versionKey,
 } from './base/keyspace.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
-import { dropObject, orphanedChunks, objectIn, objectRows } from './rows/object-rows.ts';
+import { dropObject, orphanedChunks, objectRows } from './rows/object-rows.ts';
 import type { PreparedCommit, PreparedMutation } from './prepared.ts';
-import { decodeMarks, decodeSummary, encodeMarks, hintBytes, type SlotMark } from './rows/records.ts';
+import { decodeMarks, decodeSummary, encodeMarks, hintBytes, hintManifestOf, manifestOf, pointerIn, type SlotMark, withPointer } from './rows/records.ts';
+import { dropChunks } from './rows/chunked-objects.ts';
+import { fileChanges, removingOperation, type TouchedPart, touchedParts } from './parts/file-rows.ts';
+import type { Placement } from './parts/staging.ts';
+import type { WholeRows } from './parts/whole-rows.ts';
 import {
   RECOUNT_ALL,
   RECOUNT_CONFLICTS,
   countSlice,
+  findHintTargets,
   isCounted,
   RECOUNT_FROM_KEYS,
   knowsHints,
@@ -47,13 +54,17 @@ export interface Draft {
   readonly leaves: LeavesDraft;
   readonly counters: CountersDraft;
   recountPosition: RecountPosition | undefined;
-  /** The group's writes so far to hints, conflict rows and version lists, by database key. */
+  /** The group's writes so far to hints, parts, conflict rows and version lists, by database key. */
   readonly pending: Map<string, Operation>;
+  /** The part files to remove once the batch is durable. */
+  freed: readonly string[];
+  mayLeaveOrphans: boolean;
 }
 
 export class BatchBuilder {
   readonly leaves = new MerkleLeaves();
   readonly #database: Database;
+  readonly #rows: WholeRows;
   #counters: Counters = NO_COUNTERS;
   /** The position of the running recount, or `undefined` if all counters are valid. */
   #recountPosition: RecountPosition | undefined = RECOUNT_ALL;
@@ -62,8 +73,9 @@ export class BatchBuilder {
   /** Whether any conflict row may exist. While false, writes skip the conflict row lookup. */
   #conflictRows = false;
 
-  constructor(database: Database) {
-    this.#database = database;
+  constructor(rows: WholeRows) {
+    this.#database = rows.database;
+    this.#rows = rows;
   }
 
   get counters(): Counters {
@@ -113,11 +125,15 @@ export class BatchBuilder {
       counters: new CountersDraft(this.#counters),
       recountPosition: this.#recountPosition,
       pending: new Map(),
+      freed: [],
+      mayLeaveOrphans: false,
     };
     const isSlice = mutations.some(({ kind }) => kind === 'count');
     if (isSlice && draft.recountPosition !== undefined)
       draft.recountPosition = await countSlice(this.#database, draft.recountPosition, draft.counters);
     for (const mutation of mutations) this.#add(draft, mutation);
+    const parts = touchedParts(mutations);
+    if (parts.length > 0) await this.#addFiles(draft, parts);
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
     draft.operations.push(...draft.leaves.operations());
     const isNews = draft.counters.changed || this.#isUnsaved;
@@ -164,23 +180,18 @@ export class BatchBuilder {
     for (const mutation of mutations) {
       if (mutation.kind === 'recount') asked.set(`${mutation.partition}/${mutation.leaf}`, mutation);
     }
-    const found = await Promise.all(
+    const leaves = await Promise.all(
       [...asked.values()].map(async ({ partition, leaf }) => {
-        const hashes = await this.#database.collect(
-          leavesRange(partition, { first: leaf, last: leaf }),
-          Infinity,
-          (key, payload) => {
-            const [ref, record] = [parseObjectKey(key), objectIn(this.#database, key, payload)];
-            return ref && record && { bucket: ref.bucket, hash: record.hash };
-          },
-        );
+        const found = await this.#rows.hashes(leavesRange(partition, { first: leaf, last: leaf }));
+        const intact = await this.#rows.withIntactFiles(found, () => true);
+        const hashes = intact.map(({ ref, hash }) => ({ bucket: ref.bucket, hash }));
         return {
           deltas: this.leaves.deltas(partition, leaf, hashes),
           lost: await orphanedChunks(this.#database, chunksRange(partition, leaf)),
         };
       }),
     );
-    return { deltas: found.flatMap(({ deltas }) => deltas), lost: found.flatMap(({ lost }) => lost) };
+    return { deltas: leaves.flatMap(({ deltas }) => deltas), lost: leaves.flatMap(({ lost }) => lost) };
   }
 
   #add(draft: Draft, mutation: PreparedMutation): void {
@@ -201,6 +212,9 @@ export class BatchBuilder {
       case 'recount':
         if (mutation.replaced !== undefined) this.#uncount(draft, mutation.replaced);
         return;
+      case 'move':
+        return this.#addMove(draft, mutation);
+      case 'sweep':
       case 'load':
       case 'count':
         return;
@@ -209,7 +223,7 @@ export class BatchBuilder {
 
   #addObject(draft: Draft, prepared: Prepared<'object'>): void {
     const { from, object, row, conflict } = prepared;
-    draft.operations.push(row);
+    pushFor(from.ref, draft, row);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
     count(draft, prepared, wasInConflict);
@@ -217,7 +231,7 @@ export class BatchBuilder {
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
     // Only keys with siblings are chunked, so other writes skip the lookup for chunks.
     if (object !== undefined && !wasInConflict) {
-      draft.operations.push(object);
+      pushFor(from.ref, draft, object);
       return;
     }
     for (const operation of objectRows(from, object, (key) => this.#find(draft, key))) push(draft, operation);
@@ -225,13 +239,14 @@ export class BatchBuilder {
 
   #addDrop(draft: Draft, prepared: Prepared<'drop'>): void {
     const { from, object, row, conflict, note } = prepared;
-    draft.operations.push(row, note);
+    pushFor(from.ref, draft, row);
+    draft.operations.push(note);
     this.#dropHistory(draft, from.ref.id);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
     count(draft, prepared, wasInConflict);
     if (!wasInConflict) {
-      draft.operations.push(object);
+      pushFor(from.ref, draft, object);
       return;
     }
     push(draft, conflict);
@@ -250,7 +265,8 @@ export class BatchBuilder {
     return this.#conflictRows && this.#find(draft, key) !== undefined;
   }
 
-  #addHint(draft: Draft, { from, row }: Prepared<'hint'>): void {
+  #addHint(draft: Draft, { from, row: prepared, file }: Prepared<'hint'>): void {
+    const row = file === undefined || this.#isUsable(draft, from.ref, file) ? prepared : undefined;
     const key = hintKey(from.target, from.ref.id);
     const kept = this.#storedHint(draft, from.target, key);
     if (isCounted(draft.recountPosition, key))
@@ -260,10 +276,35 @@ export class BatchBuilder {
 
   #addHintDone(draft: Draft, { from, row }: Prepared<'hint-done'>): void {
     const kept = this.#storedHint(draft, from.target, row.key);
-    const dropped = kept === undefined ? [] : dropHint(row.key, kept, from.object, (one) => this.#find(draft, one));
+    const dropped = kept === undefined ? [] : dropHint(row.key, kept, from.object, { find: (one) => this.#find(draft, one), files: this.#rows.files });
     if (kept === undefined || dropped.length === 0) return;
     if (isCounted(draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);
+  }
+
+  #addMove(draft: Draft, { from, key, row, file }: Prepared<'move'>): void {
+    if (this.#get(draft, key)?.equals(row) !== true || !this.#isUsable(draft, from.ref, file)) return;
+    push(draft, putOperation(key, withPointer(key, row, file.pointer)));
+    for (const chunk of dropChunks(key, isHintKey(key) ? hintManifestOf(row) : manifestOf(row))) push(draft, chunk);
+  }
+
+  /** False if a hint was to share the file of an object that has been replaced since. The hint then holds its bytes. */
+  #isUsable(draft: Draft, ref: KeyRef, { pointer, isNew }: Placement): boolean {
+    if (isNew) return true;
+    const key = objectKey(ref);
+    const row = this.#get(draft, key);
+    return row !== undefined && pointerIn(key, row)?.name === pointer.name;
+  }
+
+  async #addFiles(draft: Draft, parts: readonly TouchedPart[]): Promise<void> {
+    const stored = this.knowsHints ? this.#counters.hints.keys() : await findHintTargets(this.#database);
+    const added = [...draft.pending.values()].flatMap(({ key }) => (isHintKey(key) ? [targetOf(key)] : []));
+    const changes = fileChanges(this.#database, parts, [...new Set([...stored, ...added])], (key) => this.#find(draft, key));
+    draft.operations.push(...changes.operations);
+    for (const { key, bytes } of changes.sizes) if (isCounted(draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
+    if (changes.freed.length > 0) draft.operations.push(removingOperation([...this.#rows.files.removing, ...changes.freed]));
+    draft.freed = changes.freed;
+    draft.mayLeaveOrphans = changes.mayLeaveOrphans;
   }
 
   /** Updates a key's history with a single read. New versions reuse the slots of dropped ones. */
@@ -300,7 +341,7 @@ export class BatchBuilder {
   #storedHint(draft: Draft, target: MemberId, key: Buffer): KeptHint | undefined {
     if (!draft.counters.hints.has(target) && knowsHints(draft.recountPosition)) return undefined;
     const row = this.#get(draft, key);
-    if (row !== undefined) return { row, bytes: hintLength(row) };
+    if (row !== undefined) return { row, bytes: hintLength(key, row) };
     const sealedBytes = draft.pending.has(key.toString('latin1')) ? undefined : this.#database.sizeOf(key);
     return sealedBytes === undefined ? undefined : { row, bytes: hintBytes(sealedBytes) };
   }
@@ -331,6 +372,12 @@ function count(
 function push(draft: Draft, operation: Operation): void {
   draft.operations.push(operation);
   draft.pending.set(operation.key.toString('latin1'), operation);
+}
+
+/** Only the rows of parts are looked up again within a group. */
+function pushFor({ bucket }: KeyRef, draft: Draft, operation: Operation): void {
+  if (bucket === PARTS_BUCKET) push(draft, operation);
+  else draft.operations.push(operation);
 }
 
 /** Allocates version slots for one key: freed slots first, then new ones. */

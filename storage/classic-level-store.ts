@@ -1,8 +1,10 @@
 /** Implements the `Store` port on classic-level. */
 import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
+import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
+import { PARTS_BUCKET } from '../p2p/ports.ts';
 import type {
   BucketLeaves,
   HintsQuery,
@@ -16,21 +18,26 @@ import type {
 } from '../p2p/ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../p2p/types.ts';
 import { Database, type Operation } from './level/database.ts';
-import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './base/errors.ts';
+import { describeError, StoreLockedError, StoreSchemaError, StoreUnavailableError } from './base/errors.ts';
 import type { FlushDrive } from './level/flush-drive.ts';
-import { BatchBuilder } from './batch-builder.ts';
+import { BatchBuilder, type Draft } from './batch-builder.ts';
 import { GroupCommit } from './level/group-commit.ts';
 import { closeIdentity, type SavedIdentity, identityOperation, newOpening, noteBoot, saveOpening } from './identity.ts';
 import { hintKey } from './base/keyspace.ts';
 import { type LevelFactory, createLevel } from './level/level.ts';
 import { invalidateStaleRows } from './recovery/stale-rows.ts';
 import { openOrArchive } from './open-level.ts';
-import { type PreparedCommit, prepare } from './prepared.ts';
+import { lastFreed } from './parts/file-rows.ts';
+import { Maintenance } from './parts/maintenance.ts';
+import { type PartDisk, PartFiles, PARTS_DIR } from './parts/part-files.ts';
+import { needsFile, newFiles, stage } from './parts/staging.ts';
+import { WholeRows } from './parts/whole-rows.ts';
+import { commitOf, deletesParts, placementsOf, type PreparedCommit, prepare, rankOf } from './prepared.ts';
 import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './level/purge.ts';
 import { lackOfSpace, ReadOnlyGate } from './level/read-only.ts';
 import { StoreReader } from './store-reader.ts';
 import { scan } from './recovery/scan.ts';
-import { checkSchema } from './rows/schema.ts';
+import { checkSchema, raiseSchema } from './rows/schema.ts';
 import { markReported } from './recovery/archive.ts';
 import { FileReader } from './tables/file-reader.ts';
 import { liveTables } from './tables/manifest.ts';
@@ -60,6 +67,15 @@ export interface StoreOptions {
   readonly readAt?: ReadAt;
   /** An extra sync after each write, for systems where LevelDB's own is not durable. */
   readonly flushDrive?: FlushDrive;
+  /**
+   * Set if the store is opened only to be read. It then keeps its version, and no part file is moved or swept.
+   * `partsIn` is the store that has the part files, which is not `dir` if that is a copy of the database.
+   */
+  readonly archive?: { readonly partsIn: string };
+  /** The delay before part files are swept or migrated. */
+  readonly maintenanceDelayMs?: number;
+  /** Lets tests simulate faults in part files. */
+  readonly partDisk?: PartDisk;
 }
 
 const LEASE_BLOCK = 1000;
@@ -69,6 +85,10 @@ const COUNT_REST_MS = 20;
 /** The pause after a failed slice. */
 const COUNT_RETRY_MS = 1_000;
 const FREE_SPACE_VALID_MS = 1_000;
+/** Below this much free space, a refused write is attributed to a full disk. */
+const FULL_BYTES = 64 * 1024 * 1024;
+/** These errors fail one commit, and say nothing about the disk. */
+const NO_HANDLES = new Set(['EMFILE', 'ENFILE']);
 const NOTHING = new Uint8Array();
 
 /**
@@ -98,31 +118,34 @@ async function openReadOnly(
   refusal: unknown,
 ): Promise<Store> {
   const database = new Database(options.dir, create, new FileReader(options.dir), options.flushDrive);
-  await checkSchema(database);
+  checkSchema(database);
   const opening = await newOpening(options.dir, database, checks);
-  const former = new BatchBuilder(database);
+  const rows = await openRows(options, database);
+  const former = new BatchBuilder(rows);
   await reload(database, former, checks);
   noteBoot(options.dir, opening);
-  return new ClassicLevelStore({ options, database, batchBuilder: former, checks, ...opening, archives: [], refusal });
+  return new ClassicLevelStore({ options, rows, batchBuilder: former, checks, ...opening, archives: [], refusal });
 }
 
 async function openWritable(options: StoreOptions, create: LevelFactory, checks: TableChecks): Promise<Store> {
   const { level, archives, warnings } = await openOrArchive(options.dir, create, checks);
   const database = new Database(options.dir, create, level, options.flushDrive);
   try {
-    await checkSchema(database);
+    checkSchema(database);
+    if (options.archive === undefined) await raiseSchema(database);
     // Modify the array in place, because later checks append to it.
     checks.warnings.unshift(...warnings);
     const opening = await newOpening(options.dir, database, checks);
     const saved = await saveOpening(options.dir, database, opening);
-    const former = new BatchBuilder(database);
+    const rows = await openRows(options, database);
+    const former = new BatchBuilder(rows);
     await reload(database, former, checks);
     return new ClassicLevelStore({
       options,
-      database,
+      rows,
       batchBuilder: former,
       checks,
-      identity: opening.identity,
+      ...opening,
       saved,
       archives,
     });
@@ -132,9 +155,17 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
   }
 }
 
+/** Also finishes the removals that a crash interrupted. */
+async function openRows({ dir, archive, partDisk }: StoreOptions, database: Database): Promise<WholeRows> {
+  const files = new PartFiles(join(archive?.partsIn ?? dir, PARTS_DIR), partDisk);
+  if (archive === undefined) await files.remove(lastFreed(database));
+  return new WholeRows(database, files);
+}
+
 interface Parts {
   readonly options: StoreOptions;
-  readonly database: Database;
+  readonly rows: WholeRows;
+  readonly mayHaveOrphans: boolean;
   readonly batchBuilder: BatchBuilder;
   readonly checks: TableChecks;
   readonly identity: StoreIdentity;
@@ -148,6 +179,9 @@ class ClassicLevelStore extends StoreReader implements Store {
   readonly identity: StoreIdentity;
   readonly #dir: string;
   readonly #database: Database;
+  readonly #rows: WholeRows;
+  /** `undefined` for an archive. */
+  readonly #maintenance: Maintenance | undefined;
   readonly #batchBuilder: BatchBuilder;
   readonly #checks: TableChecks;
   readonly #gate: ReadOnlyGate;
@@ -165,8 +199,10 @@ class ClassicLevelStore extends StoreReader implements Store {
   #free: { readonly bytes: number; readonly measuredMs: number } | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor({ options, database, batchBuilder, checks, identity, saved, archives, refusal }: Parts) {
-    super(database);
+  constructor({ options, rows, batchBuilder, checks, identity, saved, archives, refusal, mayHaveOrphans }: Parts) {
+    super(rows);
+    const { database } = rows;
+    this.#rows = rows;
     this.identity = identity;
     this.#dir = options.dir;
     this.#database = database;
@@ -187,6 +223,10 @@ class ClassicLevelStore extends StoreReader implements Store {
     this.#groups = new GroupCommit((group) => this.#write(group).finally(() => (this.#free = undefined)));
     this.#isOpeningSaved = refusal === undefined;
     if (refusal !== undefined) this.#gate.shut(refusal);
+    this.#maintenance = options.archive === undefined ? this.#newMaintenance(options) : undefined;
+    rows.files.onOrphan = () => this.#maintenance?.requestSweep();
+    if (mayHaveOrphans) this.#maintenance?.requestSweep();
+    this.#maintenance?.start();
     void this.#recount();
     // An earlier release may have left a stale row above a newer one. A purge fixes that; if it fails, the next open
     // retries.
@@ -194,7 +234,10 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   async commit(batch: readonly Mutation[]): Promise<void> {
-    if (batch.length > 0) await this.#submit(prepare(batch));
+    if (batch.length === 0) return;
+    await (batch.some(needsFile) ? this.#submitWithFiles(batch) : this.#submit(prepare(batch)));
+    // Waiting for the removal of freed files keeps their queue short.
+    if (batch.some((mutation) => 'ref' in mutation && mutation.ref.bucket === PARTS_BUCKET)) await this.#rows.files.remove();
   }
 
   /** Returns hints, and deletes damaged ones, which cannot be delivered but would still be counted. */
@@ -202,7 +245,7 @@ class ClassicLevelStore extends StoreReader implements Store {
     const { hints, damaged } = await this.hintsOf(query);
     // If the disk refuses the deletion, the next call retries it.
     if (damaged.length > 0)
-      await this.commit(damaged.map((id) => deleteDamagedHint(query.target, id))).catch(() => undefined);
+      await this.commit(damaged.map((ref) => deleteDamagedHint(query.target, ref))).catch(() => undefined);
     return hints;
   }
 
@@ -221,7 +264,7 @@ class ClassicLevelStore extends StoreReader implements Store {
   async leaves(partition: PartitionId): Promise<readonly BucketLeaves[]> {
     const known = this.#batchBuilder.leaves.get(partition);
     if (known !== undefined) return known;
-    await this.#submit({ mutations: [{ kind: 'load', partition }], bytes: 0, rank: 'other' });
+    await this.#submit({ mutations: [{ kind: 'load', partition }], bytes: 0, rank: 'write' });
     return this.leaves(partition);
   }
 
@@ -231,7 +274,8 @@ class ClassicLevelStore extends StoreReader implements Store {
     // Wait for earlier commits. If one was refused, it may have been the one that saved the scrub's position.
     if (isFirstPage || this.#checks.hasFenced) await this.#submit({ mutations: [], bytes: 0, rank: 'other' });
     if (isFirstPage) this.#checks.scrubBegins(!this.#gate.hasRefused);
-    return scan(this.#database, (partition) => this.leaves(partition), from ?? { partition: 0, leaf: 0 }, recordsMax);
+    if (isFirstPage) this.#maintenance?.requestSweep();
+    return scan(this.#rows, (partition) => this.leaves(partition), from ?? { partition: 0, leaf: 0 }, recordsMax);
   }
 
   async purge(): Promise<void> {
@@ -297,19 +341,35 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   async #close(): Promise<void> {
-    await this.#checks.stop();
+    await Promise.all([this.#maintenance?.stop(), this.#checks.stop()]);
     await this.#groups.idle();
+    await this.#rows.files.remove();
     markReported(this.#archives);
     // Do not mark the close as clean after a refused commit or a lost record: their dots may exist on other members.
     if (!this.#gate.hasRefused && this.#database.corrupt === 0) {
       // If this write fails, the next open merely sees an unclean close.
-      await closeIdentity(this.#dir, this.#database, this.#saved).catch(() => undefined);
+      await closeIdentity(this.#dir, this.#database, { ...this.#saved, isSwept: this.#maintenance?.isSwept === true }).catch(() => undefined);
     }
     await this.#database.close();
     this.#checks.closed();
   }
 
+  #newMaintenance({ maintenanceDelayMs }: StoreOptions): Maintenance {
+    const store = {
+      rows: this.#rows,
+      // Closing waits for the running step, so its commit is still accepted.
+      commit: (mutations: PreparedCommit['mutations']) => this.#groups.submit(commitOf(mutations, 'part')),
+      hintTargets: () => this.hintTargets(),
+      freeBytes: () => this.freeBytes(),
+      checkTables: () => this.#checks.beforeReadingAll(false),
+      reportLoss: () => this.#checks.onLoss(),
+    };
+    return new Maintenance(store, maintenanceDelayMs);
+  }
+
   async #reload(): Promise<void> {
+    if (this.#maintenance !== undefined) await raiseSchema(this.#database);
+    this.#maintenance?.requestSweep();
     if (!this.#isOpeningSaved)
       this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });
     this.#isOpeningSaved = true;
@@ -336,11 +396,7 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   async #submitRows(rows: readonly Operation[], rank: PreparedCommit['rank'] = 'other'): Promise<void> {
-    await this.#submit({
-      mutations: rows.map((row) => ({ kind: 'system', row })),
-      bytes: rows.reduce((sum, { key }) => sum + key.length, 0),
-      rank,
-    });
+    await this.#submit(commitOf(rows.map((row) => ({ kind: 'system', row })), rank));
   }
 
   async #submit(commit: PreparedCommit): Promise<void> {
@@ -348,18 +404,55 @@ class ClassicLevelStore extends StoreReader implements Store {
     await this.#groups.submit(commit);
   }
 
+  async #submitWithFiles(batch: readonly Mutation[]): Promise<void> {
+    if (this.#closing !== undefined) throw new StoreUnavailableError('the store is closed');
+    // No file is written while the store is read-only. An empty commit tests whether it still is.
+    const writable = this.#gate.reason === undefined ? Promise.resolve() : this.#submitRows([NO_ROW], 'write');
+    await this.#groups.submitWhenReady(rankOf(batch), writable.then(() => this.#prepareWithFiles(batch)));
+  }
+
+  async #prepareWithFiles(batch: readonly Mutation[]): Promise<PreparedCommit> {
+    const files = await stage(this.#rows, batch).catch((error: unknown) => {
+      throw NO_HANDLES.has(describeError(error).code) || error instanceof StoreUnavailableError ? error : this.#gate.shut(error);
+    });
+    return prepare(batch, files);
+  }
+
   async #write(group: readonly PreparedCommit[]): Promise<void> {
-    if (this.#checks.hasFenced && this.#gate.reason === undefined) await this.#removeFencedBlocks();
-    // Groups that only load leaves are reads, and continue while the disk refuses writes.
-    if (group.some((commit) => commit.bytes > 0)) await this.#gate.enter();
-    // A read error fails only this group. Only a write error makes the store read-only.
-    const draft = await this.#batchBuilder.build(group);
+    const { files } = this.#rows;
+    const written = newFiles(placementsOf(group));
+    let draft: Draft | undefined;
     try {
+      if (this.#checks.hasFenced && this.#gate.reason === undefined) await this.#removeFencedBlocks();
+      // Groups that only load leaves are reads, and continue while the disk refuses writes.
+      if (group.some((commit) => commit.bytes > 0)) await this.#gate.enter();
+      // A read error fails only this group. Only a write error makes the store read-only.
+      draft = await this.#batchBuilder.build(group);
       await this.#batchBuilder.write(draft);
+      if (draft.freed.length > 0) void files.remove(draft.freed).then(() => (this.#free = undefined));
+      if (draft.mayLeaveOrphans) this.#maintenance?.requestSweep();
     } catch (error) {
-      this.#batchBuilder.leaves.clear();
-      throw this.#gate.shut(error);
+      // A refused batch may have reached the log, so its files stay for the sweep that follows the reopen.
+      if (draft === undefined) await files.remove(written);
+      else this.#batchBuilder.leaves.clear();
+      const thrown = draft === undefined ? error : this.#gate.shut(error);
+      await this.#freeFullDisk(group).catch(() => undefined);
+      throw thrown;
+    } finally {
+      for (const name of written) files.committed(name);
     }
+  }
+
+  /**
+   * Removes the files of parts whose deletion a full disk has refused, since otherwise no deletion could make room for
+   * itself. Such a part counts as damaged until its deletion is repeated.
+   */
+  async #freeFullDisk(group: readonly PreparedCommit[]): Promise<void> {
+    const deletions = group.filter(deletesParts);
+    if (deletions.length === 0 || this.#gate.reason === undefined || freeBytesOf(this.#dir) >= FULL_BYTES) return;
+    const { freed } = await this.#batchBuilder.build(deletions);
+    await this.#rows.files.remove(freed);
+    for (const name of freed) this.#rows.files.markDamaged(name);
   }
 
   /**
@@ -396,11 +489,6 @@ function freeBytesOf(dir: string): number {
 }
 
 /** A mutation that deletes a hint only if it is damaged. No intact hint matches the empty object. */
-function deleteDamagedHint(target: MemberId, id: KeyRef['id']): Mutation {
-  return {
-    kind: 'hint-done',
-    target,
-    ref: { bucket: '', key: '', position: NOTHING, partition: 0, leaf: 0, id },
-    object: NOTHING,
-  };
+function deleteDamagedHint(target: MemberId, ref: KeyRef): Mutation {
+  return { kind: 'hint-done', target, ref, object: NOTHING };
 }

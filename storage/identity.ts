@@ -33,6 +33,8 @@ export interface SavedIdentity {
   readonly leasedThrough: number;
   /** Set by `close` and cleared on open. */
   readonly clean: boolean;
+  /** Set by `close` if no part file can be an orphan. */
+  readonly isSwept?: boolean;
   readonly marker: string | undefined;
   /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
@@ -50,7 +52,7 @@ export async function newOpening(
   dir: string,
   database: Database,
   { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>,
-): Promise<Opening> {
+): Promise<Opening & { readonly mayHaveOrphans: boolean }> {
   const before = readIdentity(database);
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
   const boots =
@@ -67,7 +69,7 @@ export async function newOpening(
     restoredAt,
   };
   const { actor } = saved;
-  return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved };
+  return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved, mayHaveOrphans: before?.isSwept !== true || isRestored || hasLost };
 }
 
 /** Durably records the actor and that the store is open. */

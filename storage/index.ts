@@ -1,4 +1,5 @@
 /** The public API of `storage/`. */
 export { openStore, type StoreOptions } from './classic-level-store.ts';
+export { PARTS_DIR } from './parts/part-files.ts';
 export { NOTE_FILE } from './recovery/archive.ts';
 export { readAt, readTable, type ReadAt } from './tables/read-table.ts';

@@ -2,15 +2,16 @@
  * Computes the keys and checksummed values of a commit, which do not depend on the database. This work overlaps with
  * the sync of the previous group.
  */
-import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
+import { laneOfBucket, type Mutation, PARTS_BUCKET } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
 import { type Operation, deleteOperation, putOperation } from './level/database.ts';
 import type { Commit } from './level/group-commit.ts';
 import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';
 import { encodeNotedAt, encodeSummary } from './rows/records.ts';
-import { mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
+import { hintPointer, mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
 import { LEAF_BYTES } from './rows/merkle-leaves.ts';
-import { mayBeChunked, wholeObject } from './rows/object-rows.ts';
+import { mayBeChunked, objectPointer, wholeObject } from './rows/object-rows.ts';
+import type { Placement, Placements } from './parts/staging.ts';
 
 type MutationOf<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
 
@@ -21,6 +22,7 @@ export type PreparedMutation =
       readonly from: MutationOf<'object'>;
       /** `undefined` if the object may be chunked, because the chunks to write depend on the stored ones. */
       readonly object: Operation | undefined;
+      readonly file: Placement | undefined;
       readonly row: Operation;
       readonly conflict: Operation;
     }
@@ -34,11 +36,15 @@ export type PreparedMutation =
     }
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
   /** `row` is `undefined` if the hint may be chunked. */
-  | { readonly kind: 'hint'; readonly from: MutationOf<'hint'>; readonly row: Operation | undefined }
+  | { readonly kind: 'hint'; readonly from: MutationOf<'hint'>; readonly row: Operation | undefined; readonly file: Placement | undefined }
   | { readonly kind: 'hint-done'; readonly from: MutationOf<'hint-done'>; readonly row: Operation }
   /** The operations depend on the versions already stored. */
   | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
+  /** Replaces an object or a hint by a pointer, if `row` is still its payload; see `parts/migration.ts`. */
+  | { readonly kind: 'move'; readonly from: { readonly ref: KeyRef }; readonly key: Buffer; readonly row: Buffer; readonly file: Placement }
+  /** Frees a part file of this key unless a row refers to it; see `parts/sweep.ts`. */
+  | { readonly kind: 'sweep'; readonly from: { readonly ref: KeyRef }; readonly name: string }
   | { readonly kind: 'load'; readonly partition: PartitionId }
   /** One slice of a running recount; see `recount.ts`. */
   | { readonly kind: 'count' };
@@ -47,18 +53,32 @@ export interface PreparedCommit extends Commit {
   readonly mutations: readonly PreparedMutation[];
 }
 
-export function prepare(batch: readonly Mutation[]): PreparedCommit {
-  let bytes = 0;
-  const mutations = batch.map((mutation) => {
-    const prepared = prepareOne(mutation);
-    bytes += preparedBytes(prepared);
-    return prepared;
-  });
-  return { mutations, bytes, rank: rankOf(batch) };
+/** @param files The part files that have been written for the batch. */
+export function prepare(batch: readonly Mutation[], files?: Placements): PreparedCommit {
+  return commitOf(batch.map((mutation) => prepareOne(mutation, files?.get(mutation))), rankOf(batch));
+}
+
+export function commitOf(mutations: readonly PreparedMutation[], rank: Commit['rank']): PreparedCommit {
+  return { mutations, bytes: mutations.reduce((sum, mutation) => sum + preparedBytes(mutation), 0), rank };
+}
+
+/** The part files that the commits' rows are to refer to. */
+export function placementsOf(commits: readonly PreparedCommit[]): readonly Placement[] {
+  return commits.flatMap(({ mutations }) => mutations.flatMap((one) => ('file' in one ? (one.file ?? []) : [])));
+}
+
+/** Whether the commit deletes parts or their hints, and stores no value. */
+export function deletesParts({ mutations }: PreparedCommit): boolean {
+  const deletes = (one: PreparedMutation): boolean =>
+    one.kind === 'object' ? one.from.summary.live === 0 : one.kind === 'drop' || one.kind === 'hint-done';
+  return (
+    mutations.some((one) => deletes(one) && 'from' in one && one.from.ref.bucket === PARTS_BUCKET) &&
+    mutations.every((one) => one.kind !== 'object' || deletes(one))
+  );
 }
 
 /** A mutation that is not tied to a key may depend on any earlier write, so its commit must not be reordered. */
-function rankOf(batch: readonly Mutation[]): Commit['rank'] {
+export function rankOf(batch: readonly Mutation[]): Commit['rank'] {
   let rank: Commit['rank'] = 'other';
   for (const mutation of batch) {
     if (
@@ -75,16 +95,17 @@ function rankOf(batch: readonly Mutation[]): Commit['rank'] {
   return rank;
 }
 
-function prepareOne(mutation: Mutation): PreparedMutation {
+function prepareOne(mutation: Mutation, file: Placement | undefined): PreparedMutation {
   switch (mutation.kind) {
     case 'object':
-      return prepareObject(mutation);
+      return prepareObject(mutation, file);
     case 'drop':
       return prepareDrop(mutation);
     case 'recount':
       return mutation;
     case 'hint':
-      return { kind: 'hint', from: mutation, row: mayHintBeChunked(mutation) ? undefined : wholeHint(mutation) };
+      if (file !== undefined) return { kind: 'hint', from: mutation, row: hintPointer(mutation, file.pointer), file };
+      return { kind: 'hint', from: mutation, row: mayHintBeChunked(mutation) ? undefined : wholeHint(mutation), file };
     case 'hint-done':
       return { kind: 'hint-done', from: mutation, row: deleteOperation(hintKey(mutation.target, mutation.ref.id)) };
     case 'history':
@@ -105,7 +126,7 @@ function prepareOne(mutation: Mutation): PreparedMutation {
   }
 }
 
-function prepareObject(from: MutationOf<'object'>): PreparedMutation {
+function prepareObject(from: MutationOf<'object'>, file: Placement | undefined): PreparedMutation {
   const { ref, summary, leafDelta } = from;
   mustBeLeafDelta(leafDelta);
   const encoded = encodeSummary(summary);
@@ -113,7 +134,8 @@ function prepareObject(from: MutationOf<'object'>): PreparedMutation {
   return {
     kind: 'object',
     from,
-    object: mayBeChunked(from) ? undefined : wholeObject(from),
+    object: file === undefined ? (mayBeChunked(from) ? undefined : wholeObject(from)) : objectPointer(from, file.pointer),
+    file,
     row: putOperation(indexKey(ref.id), encoded),
     conflict: summary.siblings > 1 ? putOperation(conflict, encoded) : deleteOperation(conflict),
   };
@@ -140,11 +162,14 @@ function mustBeLeafDelta(delta: Uint8Array): void {
 function preparedBytes(prepared: PreparedMutation): number {
   switch (prepared.kind) {
     case 'object':
-      return prepared.from.object.length + operationBytes(prepared.row);
+      return rowBytes(prepared) + operationBytes(prepared.row);
     case 'history':
       return prepared.from.added.reduce((sum, { sibling }) => sum + sibling.length, prepared.from.ref.id.length);
     case 'hint':
-      return prepared.from.object.length + prepared.from.ref.id.length;
+      return rowBytes(prepared) + prepared.from.ref.id.length;
+    case 'move':
+    case 'sweep':
+      return prepared.from.ref.id.length;
     case 'drop':
       return operationBytes(prepared.row);
     // A recount may rewrite the leaf, so it counts as a write.
@@ -156,6 +181,10 @@ function preparedBytes(prepared: PreparedMutation): number {
     default:
       return operationBytes(prepared.row);
   }
+}
+
+function rowBytes({ from, file }: Extract<PreparedMutation, { readonly kind: 'object' | 'hint' }>): number {
+  return file === undefined ? from.object.length : 0;
 }
 
 function operationBytes({ key, value }: Operation): number {

@@ -10,38 +10,42 @@ import type {
   Store,
   StoredHint,
 } from '../p2p/ports.ts';
-import { CorruptRecordError, laneOfBucket } from '../p2p/ports.ts';
+import { CorruptRecordError, PARTS_BUCKET } from '../p2p/ports.ts';
 import type { BucketName, Dot, KeyRef, PartitionId } from '../p2p/types.ts';
 import type { Database } from './level/database.ts';
 import * as keyspace from './base/keyspace.ts';
-import { hintIn } from './rows/hint-rows.ts';
-import { findLargeObject, findObject, objectIn } from './rows/object-rows.ts';
-import { decodeMarks, decodeNotedAt, decodeSummary, hintRef, plain } from './rows/records.ts';
+import type { ClockHash, WholeRows } from './parts/whole-rows.ts';
+import { hintLength } from './rows/hint-rows.ts';
+import { LEAF_BYTES, xorInto } from './rows/merkle-leaves.ts';
+import { decodeMarks, decodeNotedAt, decodeSummary, hintManifestOf, hintObject, hintRef, manifestOf, objectOf, plain, pointerIn } from './rows/records.ts';
 
 const CHUNK_ROWS = 256;
 /** The maximum number of damaged hints reported by one call. */
 const DAMAGED_MAX = 1_000;
+const NO_REF = { bucket: '', key: '', position: new Uint8Array(), partition: 0, leaf: 0 };
 
 type ListQuery = Parameters<Store['list']>[0];
 
 export class StoreReader {
   readonly #database: Database;
+  readonly #rows: WholeRows;
 
-  constructor(database: Database) {
-    this.#database = database;
+  constructor(rows: WholeRows) {
+    this.#database = rows.database;
+    this.#rows = rows;
   }
 
   async read(ref: KeyRef): Promise<Uint8Array | undefined> {
     await this.#database.ready();
     const key = keyspace.objectKey(ref);
-    let found =
-      laneOfBucket(ref.bucket) === 'bulk'
-        ? await findLargeObject(this.#database, key)
-        : findObject(this.#database, key);
+    let found = await this.#rows.find(key, ref);
+    if (found === undefined) await this.#database.ready();
     // An index row without a record means that the record's block was removed. Read again first, in case the key was
     // written between the two reads.
-    if (found === undefined && this.#database.get(keyspace.indexKey(ref.id)) !== undefined)
-      found = findObject(this.#database, key) ?? this.#database.noteDamaged(key);
+    if (found === undefined && this.#isIndexed(ref)) {
+      found = await this.#rows.find(key, ref);
+      if (found === undefined && this.#isIndexed(ref)) found = this.#database.noteDamaged(key);
+    }
     if (found === 'damaged')
       throw new CorruptRecordError(`the record of ${JSON.stringify(ref.key)} is damaged on this disk`);
     return found?.object;
@@ -75,45 +79,68 @@ export class StoreReader {
     return this.#database.collect(startAfter(range, from), limit, toRow);
   }
 
-  leafEntries(partition: PartitionId, leaves: LeafSpan) {
-    return this.#database.collect(keyspace.leavesRange(partition, leaves), Infinity, (key, payload) => {
-      const [ref, found] = [keyspace.parseObjectKey(key), objectIn(this.#database, key, payload)];
-      return ref && found && { ref, hash: found.hash };
-    });
+  /**
+   * Reads a part's file only if it was found damaged, or if the Merkle leaf may not include the part. Otherwise the leaf
+   * already tells peers that the part is here.
+   */
+  async leafEntries(partition: PartitionId, leaves: LeafSpan) {
+    const entries = await this.#rows.hashes(keyspace.leavesRange(partition, leaves));
+    await this.#database.ready();
+    const differing = this.#differingLeaves(entries);
+    const intact = await this.#rows.withIntactFiles(
+      entries,
+      ({ leaf }, { name }) => differing.has(leaf) || this.#rows.files.isDamaged(name),
+    );
+    return intact.map(({ ref, hash }) => ({ ref, hash }));
   }
 
-  scanPartition(partition: PartitionId, after: KeyRef | undefined, limit: number) {
-    const range = keyspace.partitionRange(partition);
-    const from = after && keyspace.objectKey(after);
-    return this.#database.collect(startAfter(range, from), limit, (key, payload) => {
-      const [ref, found] = [keyspace.parseObjectKey(key), objectIn(this.#database, key, payload)];
-      return ref && found && { ref, object: found.object };
-    });
+  async scanPartition(partition: PartitionId, after: KeyRef | undefined, limit: number) {
+    const objects: { readonly ref: KeyRef; readonly object: Uint8Array }[] = [];
+    for (let from = after && keyspace.objectKey(after); objects.length < limit;) {
+      const range = startAfter(keyspace.partitionRange(partition), from);
+      const wanted = limit - objects.length;
+      const rows = await this.#database.collect(range, wanted, (key, row) => ({ key, row }));
+      for (const { key, row } of rows) {
+        const ref = keyspace.parseObjectKey(key);
+        if (ref === undefined) continue;
+        const isInRow = manifestOf(row) === undefined && pointerIn(key, row) === undefined;
+        const found = isInRow ? { object: objectOf(row) } : await this.#rows.findAgain(key, ref);
+        if (typeof found === 'object') objects.push({ ref, object: found.object });
+      }
+      if (rows.length < wanted) break;
+      from = rows.at(-1)?.key;
+    }
+    return objects;
   }
 
-  /** `damaged` lists the ids of skipped hint rows, up to `DAMAGED_MAX`. */
+  /** `damaged` lists the skipped hints, up to `DAMAGED_MAX`. If the row itself is damaged, only the id is known. */
   protected async hintsOf({
     target,
     afterId,
     limit,
     bytesMax,
-  }: HintsQuery): Promise<{ readonly hints: readonly StoredHint[]; readonly damaged: readonly string[] }> {
+  }: HintsQuery): Promise<{ readonly hints: readonly StoredHint[]; readonly damaged: readonly KeyRef[] }> {
     const range = keyspace.hintsRange(target);
-    const from = afterId === undefined ? undefined : keyspace.hintKey(target, afterId);
     const hints: StoredHint[] = [];
-    const damaged: string[] = [];
+    const damaged: KeyRef[] = [];
     let bytes = 0;
-    if (limit <= 0) return { hints, damaged };
-    await this.#database.walk(startAfter(range, from), Math.min(limit, CHUNK_ROWS), (key, payload) => {
-      const id = key.toString('utf8', range.gte.length);
-      const ref = payload && hintRef(id, payload);
-      const object = payload && hintIn(this.#database, key, payload);
-      if (ref !== undefined && object !== undefined) {
-        hints.push({ target, ref, object });
-        bytes += object.length;
-      } else if (damaged.length < DAMAGED_MAX) damaged.push(id);
-      return hints.length < limit && bytes < bytesMax;
-    });
+    let from = afterId === undefined ? undefined : keyspace.hintKey(target, afterId);
+    // One walk fills the page, unless some of its hints turn out to be damaged.
+    while (hints.length < limit && (bytes < bytesMax || hints.length === 0)) {
+      const rows = await this.#hintRows(startAfter(range, from), limit - hints.length, bytesMax - bytes);
+      if (rows.length === 0) break;
+      for (const { key, row } of rows) {
+        const id = key.toString('utf8', range.gte.length);
+        const ref = row && hintRef(id, row);
+        const isInRow = row !== undefined && hintManifestOf(row) === undefined && pointerIn(key, row) === undefined;
+        const found = ref && (isInRow ? { object: hintObject(row) } : await this.#rows.findAgain(key, ref));
+        if (ref !== undefined && typeof found === 'object') {
+          hints.push({ target, ref, object: found.object });
+          bytes += found.object.length;
+        } else if (damaged.length < DAMAGED_MAX) damaged.push(ref ?? { ...NO_REF, id });
+        from = key;
+      }
+    }
     return { hints: bytes > bytesMax && hints.length > 1 ? hints.slice(0, -1) : hints, damaged };
   }
 
@@ -166,6 +193,36 @@ export class StoreReader {
       name: key.toString('utf8', 1),
       bytes: plain(payload),
     }));
+  }
+
+  #isIndexed({ id }: KeyRef): boolean {
+    return this.#database.get(keyspace.indexKey(id)) !== undefined;
+  }
+
+  /** Returns hint rows until either limit is reached. `row` is `undefined` for a damaged one. */
+  async #hintRows(range: keyspace.KeyRange, limit: number, bytesMax: number) {
+    const rows: { readonly key: Buffer; readonly row: Buffer | undefined }[] = [];
+    let bytes = 0;
+    await this.#database.walk(range, Math.min(limit, CHUNK_ROWS), (key, row) => {
+      rows.push({ key, row });
+      bytes += row === undefined ? 0 : hintLength(key, row);
+      return rows.length < limit && bytes < bytesMax;
+    });
+    return rows;
+  }
+
+  /** The leaves whose stored value for the bucket of parts is not the XOR of these entries. */
+  #differingLeaves(entries: readonly ClockHash[]): ReadonlySet<number> {
+    const sums = new Map<number, Uint8Array>();
+    for (const { ref, hash } of entries) {
+      if (ref.bucket !== PARTS_BUCKET) continue;
+      const sum =
+        sums.get(ref.leaf) ??
+        Uint8Array.from(this.#database.get(keyspace.leafRowKey(ref.partition, ref.bucket, ref.leaf)) ?? new Uint8Array(LEAF_BYTES));
+      xorInto(sum, 0, hash);
+      sums.set(ref.leaf, sum);
+    }
+    return new Set([...sums].flatMap(([leaf, sum]) => (sum.some((byte) => byte !== 0) ? [leaf] : [])));
   }
 }
 

@@ -24,7 +24,7 @@ import {
   type WritesOfActor,
 } from '../../p2p/index.ts';
 import { PARTITIONS_MAX } from '../../p2p/bounds.ts';
-import { openStore, readAt, readTable, type ReadAt } from '../../storage/index.ts';
+import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../storage/index.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeManifest } from '../formats/manifest.ts';
 import { decodeCredentials } from '../device/team-credentials.ts';
@@ -88,12 +88,15 @@ interface Opened {
   readonly close: () => Promise<void>;
 }
 
-async function openInPlace(dir: string): Promise<Opened> {
-  const store = await openStore({ dir });
+async function openInPlace(dir: string, partsIn = dir): Promise<Opened> {
+  const store = await openStore({ dir, archive: { partsIn } });
   return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
 }
 
-/** Opens a temporary copy. Opening a store writes to it, and a failing disk may be read-only but mostly readable. */
+/**
+ * Opens a temporary copy of the database. Opening a store writes to it, and a failing disk may be read-only but mostly
+ * readable. Part files are read in place.
+ */
 async function openCopy(dir: string, disk: Disk): Promise<Opened> {
   const folder = await mkdtemp(join(tmpdir(), 'ringleaf-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
@@ -102,13 +105,14 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
     await mkdir(copy);
     let lacksLog = false;
     for (const name of await readdir(dir)) {
+      if (name === PARTS_DIR) continue;
       const file = await readTable(join(dir, name), disk.readAt);
       if (file === undefined) throw new Error(`${name} cannot be read`);
       // Checksums reveal gaps in tables, but zeros in a log look like unwritten space.
       lacksLog ||= file.hasGaps && name.endsWith('.log');
       await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
     }
-    const { store, hasGaps, close } = await openInPlace(copy);
+    const { store, hasGaps, close } = await openInPlace(copy, dir);
     return { store, hasGaps: hasGaps || lacksLog, close: () => close().finally(remove) };
   } catch (error) {
     await remove();

@@ -3,6 +3,7 @@
  *
  *   o partition:2 leaf:1 position:16 bucket \0 key      an object and its clock hash
  *   p database key \0 chunk:1                           a chunk of that key's object (`chunked-objects.ts`)
+ *   f name                                              a part file in use (`parts/file-rows.ts`)
  *   i bucket \0 key                                     the index row: a summary without the value
  *   c bucket \0 key                                     a copy of the index row while the key has siblings
  *   h target \0 bucket \0 key                           a hint for an offline member
@@ -82,7 +83,7 @@ export function rowsRange(family: 'i' | 'c', bucket: string, prefix: string): Ke
   return prefixRange(Buffer.from(`${family}${bucket}\0${prefix}`));
 }
 
-export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l'): KeyRange {
+export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f'): KeyRange {
   return prefixRange(Buffer.from(family));
 }
 
@@ -138,6 +139,9 @@ export function chunksRange(partition: PartitionId, leaf: number): KeyRange {
 
 export const hintChunksRange = (): KeyRange => prefixRange(Buffer.from('ph'));
 export const isHintKey = (key: Buffer): boolean => key[0] === 0x68;
+
+export const fileKey = (name: string): Buffer => Buffer.from(`f${name}`);
+export const filesRange = (prefix: string): KeyRange => prefixRange(fileKey(prefix));
 
 export const metaKey = (name: string): Buffer => Buffer.from(`m${name}`);
 export const metaRange = (prefix: string): KeyRange => prefixRange(Buffer.from(`m${prefix}`));

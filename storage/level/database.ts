@@ -51,7 +51,6 @@ export class Database {
   #openings = 1;
   #level: Level | FileReader;
   #reopening: Promise<void> | undefined;
-  #lastLarge: Promise<void> = Promise.resolve();
 
   constructor(dir: string, create: LevelFactory, level: Level | FileReader, flushDrive = defaultFlush) {
     this.#dir = dir;
@@ -84,19 +83,6 @@ export class Database {
       return 'damaged';
     }
     return sealed === undefined ? undefined : (this.#unseal(key, sealed) ?? 'damaged');
-  }
-
-  /**
-   * Like `find`, but on the thread pool, for large rows that may not be cached. Runs one at a time to leave threads for
-   * writes.
-   */
-  async findLarge(key: Buffer): Promise<Buffer | 'damaged' | undefined> {
-    const found = this.#lastLarge.then(() => this.#findOnThread(key));
-    this.#lastLarge = found.then(
-      () => undefined,
-      () => undefined,
-    );
-    return found;
   }
 
   /** The size of the stored row including its checksum, even if it is damaged. Returns 0 if the row is unreadable. */
@@ -278,19 +264,6 @@ export class Database {
     await level.open();
     this.#level = level;
     this.#openings += 1;
-  }
-
-  async #findOnThread(key: Buffer): Promise<Buffer | 'damaged' | undefined> {
-    await this.ready();
-    const level = this.#level;
-    try {
-      const sealed = await level.get(key);
-      return sealed === undefined ? undefined : (this.#unseal(key, sealed) ?? 'damaged');
-    } catch (error) {
-      if (this.#reopening !== undefined || this.#level !== level) return this.#findOnThread(key);
-      this.#rethrowUnlessDamage(error, key);
-      return 'damaged';
-    }
   }
 
   #unseal(key: Buffer, sealed: Buffer): Buffer | undefined {

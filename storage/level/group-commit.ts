@@ -8,13 +8,12 @@
  * An fsync takes about a millisecond regardless of size, so throughput grows with concurrency. Groups are written
  * strictly in sequence, so each group is built against a database that contains all earlier groups.
  *
- * File parts could fill every group and delay an interactive write by megabytes. A group therefore takes only a few
- * parts, and ordinary writes overtake the rest:
+ * A commit with file parts takes its place in the queue at once, but is not ready until its files are synced. Ordinary
+ * writes overtake it meanwhile:
  *
- *     waiting   part part part part write write      next group   part part write write
+ *     waiting   part (part) part write write      next group   part write write
  *
- * A commit of rank `other` may refer to earlier parts, so it never overtakes them. It has to wait for all of them
- * anyway, so they share one group and one sync.
+ * A commit of rank `other` may refer to earlier parts, so it never overtakes them.
  */
 export interface Commit {
   readonly bytes: number;
@@ -23,20 +22,22 @@ export interface Commit {
 }
 
 interface Waiting<Item> {
-  readonly item: Item;
+  readonly rank: Commit['rank'];
+  /** `undefined` until the commit is ready. */
+  item: Item | undefined;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 }
 
 /** Limits the size of a group, so that one huge batch does not delay every commit. */
 const GROUP_MAX_BYTES = 8 * 1024 * 1024;
-/** The approximate amount of file parts in one group. An ordinary write waits for at most two such groups. */
-const GROUP_PART_BYTES = 768 * 1024;
 
 export class GroupCommit<Item extends Commit> {
   readonly #write: (group: readonly Item[]) => Promise<void>;
   readonly #waiting: Waiting<Item>[] = [];
   #running: Promise<void> | undefined;
+  /** Resumes `#run` while it waits for a commit to become ready. */
+  #wake: (() => void) | undefined;
 
   /** @param write Makes a group durable. If it throws, every commit in the group fails. */
   constructor(write: (group: readonly Item[]) => Promise<void>) {
@@ -44,9 +45,23 @@ export class GroupCommit<Item extends Commit> {
   }
 
   submit(item: Item): Promise<void> {
+    return new Promise((resolve, reject) => this.#add({ rank: item.rank, item, resolve, reject }));
+  }
+
+  /** Queues a commit that is not ready yet. If `ready` rejects, only this commit fails. */
+  submitWhenReady(rank: Commit['rank'], ready: Promise<Item>): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ item, resolve, reject });
-      this.#running ??= this.#run();
+      const waiting: Waiting<Item> = { rank, item: undefined, resolve, reject };
+      this.#add(waiting);
+      void ready
+        .then(
+          (item) => (waiting.item = item),
+          (error: unknown) => {
+            this.#waiting.splice(this.#waiting.indexOf(waiting), 1);
+            waiting.reject(error);
+          },
+        )
+        .then(() => this.#wake?.());
     });
   }
 
@@ -55,37 +70,46 @@ export class GroupCommit<Item extends Commit> {
     while (this.#running !== undefined) await this.#running;
   }
 
+  #add(waiting: Waiting<Item>): void {
+    this.#waiting.push(waiting);
+    this.#running ??= this.#run();
+    this.#wake?.();
+  }
+
   async #run(): Promise<void> {
     // Wait until the end of this event loop turn, so that commits that arrived together share the first group.
     await new Promise(setImmediate);
-    while (this.#waiting.length > 0) await this.#writeGroup(this.#takeGroup());
+    while (this.#waiting.length > 0) {
+      const group = this.#takeGroup();
+      if (group.length > 0) await this.#writeGroup(group);
+      else await new Promise<void>((resolve) => (this.#wake = () => setImmediate(resolve)));
+      this.#wake = undefined;
+    }
     this.#running = undefined;
   }
 
   #takeGroup(): Waiting<Item>[] {
     const group: Waiting<Item>[] = [];
     const passed: Waiting<Item>[] = [];
-    const lastOther = this.#waiting.findLastIndex(({ item }) => item.rank === 'other');
-    let [bytes, partBytes, looked] = [0, 0, 0];
+    let bytes = 0;
     for (const waiting of this.#waiting) {
-      const { item } = waiting;
-      if (group.length > 0 && bytes + item.bytes > GROUP_MAX_BYTES) break;
-      looked += 1;
-      if (item.rank === 'part' && looked > lastOther && partBytes >= GROUP_PART_BYTES) {
+      const { item, rank } = waiting;
+      if (item === undefined || (rank !== 'write' && passed.length > 0)) {
+        if (rank !== 'part') break;
         passed.push(waiting);
         continue;
       }
+      if (group.length > 0 && bytes + item.bytes > GROUP_MAX_BYTES) break;
       group.push(waiting);
       bytes += item.bytes;
-      if (item.rank === 'part') partBytes += item.bytes;
     }
-    this.#waiting.splice(0, looked, ...passed);
+    this.#waiting.splice(0, group.length + passed.length, ...passed);
     return group;
   }
 
   async #writeGroup(group: readonly Waiting<Item>[]): Promise<void> {
     try {
-      await this.#write(group.map((waiting) => waiting.item));
+      await this.#write(group.flatMap(({ item }) => item ?? []));
       for (const waiting of group) waiting.resolve();
     } catch (error) {
       for (const waiting of group) waiting.reject(error);

@@ -1,8 +1,8 @@
 /**
- * Recounts keys, conflicts and hints when the counters row is missing or may be stale. Until a family has been counted,
+ * Recounts keys, conflicts, hints and part files when the counters row is missing or may be stale. Until a family has been counted,
  * its count is unknown rather than zero, and callers that depend on it read the rows instead.
  *
- *     rows   h h h h h │ h h h   i i i i i   c c c
+ *     rows   h h h h h │ h h h   f f   i i i i i   c c c
  *            counted   │ not yet counted: the recount will see any change here
  *
  * The recount runs in slices between commit groups. A commit updates a counter only if its row has already been
@@ -13,10 +13,11 @@ import type { MemberId } from '../../p2p/types.ts';
 import type { CountersDraft } from '../rows/counters.ts';
 import type { Database } from '../level/database.ts';
 import { familyRange, hintsRange, justAfter, parseRowKey, targetOf } from '../base/keyspace.ts';
+import { fileLength } from '../parts/file-rows.ts';
 import { hintLength } from '../rows/hint-rows.ts';
 import { decodeSummary, hintBytes } from '../rows/records.ts';
 
-const FAMILIES = ['h', 'i', 'c'] as const;
+const FAMILIES = ['h', 'f', 'i', 'c'] as const;
 
 /** The rows per slice, which take a few milliseconds. */
 export const SLICE_ROWS = 1_024;
@@ -29,8 +30,8 @@ export interface RecountPosition {
 }
 
 export const RECOUNT_ALL: RecountPosition = { family: 0, from: familyRange(FAMILIES[0]).gte };
-export const RECOUNT_FROM_KEYS: RecountPosition = { family: 1, from: familyRange(FAMILIES[1]).gte };
-export const RECOUNT_CONFLICTS: RecountPosition = { family: 2, from: familyRange(FAMILIES[2]).gte };
+export const RECOUNT_FROM_KEYS: RecountPosition = { family: 2, from: familyRange(FAMILIES[2]).gte };
+export const RECOUNT_CONFLICTS: RecountPosition = { family: 3, from: familyRange(FAMILIES[3]).gte };
 
 /**
  * Whether a change to this row must update the counters.
@@ -80,8 +81,10 @@ function countRow(
       return counters.addHint(
         targetOf(key),
         1,
-        payload === undefined ? hintBytes(database.sizeOf(key) ?? 0) : hintLength(payload),
+        payload === undefined ? hintBytes(database.sizeOf(key) ?? 0) : hintLength(key, payload),
       );
+    case 0x66:
+      return counters.addFileBytes(payload === undefined ? 0 : fileLength(payload));
     case 0x63:
       return counters.addConflicts(parseRowKey(key)?.bucket ?? '', 1);
     default:

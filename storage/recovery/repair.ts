@@ -22,6 +22,7 @@ import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
 import { type Level, type LevelFactory, WRITE_BUFFER_BYTES } from '../level/level.ts';
+import { linkParts } from '../parts/link-parts.ts';
 import { decodeSummary } from '../rows/records.ts';
 import { copyNote, clearSalvageCount, saveSalvageCount, archiveStore } from './archive.ts';
 import { lockedOr } from '../base/store-lock.ts';
@@ -65,6 +66,7 @@ export async function repairStore(
       return undefined;
     }
     copyNote(dir, fresh);
+    await linkParts(dir, fresh);
     renameSync(fresh, ready);
     beforeSwap(hasGaps);
     // Write the count before the rename, so that the next start can report it even if this process dies.

@@ -1,5 +1,5 @@
 /**
- * Verifies every record, a few leaves at a time: its checksum, its index row, and whether its Merkle leaf equals the
+ * Verifies every record, a few leaves at a time: its checksum, its part file, its index row, and whether its Merkle leaf equals the
  * XOR of the records under it. The leaf check also detects invisible losses, such as rows in an unreadable block or
  * rows with a damaged key.
  *
@@ -12,7 +12,8 @@ import type { Database } from '../level/database.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { LEAF_BYTES, xorInto } from '../rows/merkle-leaves.ts';
 import { objectIn } from '../rows/object-rows.ts';
-import { decodeSummary, hashOf } from '../rows/records.ts';
+import type { WholeRows } from '../parts/whole-rows.ts';
+import { decodeSummary, hashOf, pointerIn } from '../rows/records.ts';
 
 const CHUNK_ROWS = 64;
 
@@ -31,32 +32,32 @@ type Sums = Map<BucketName, Uint8Array>;
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
 
 export async function scan(
-  database: Database,
+  rows: WholeRows,
   leavesOf: LeavesOf,
   from: LeafPlace,
   recordsMax: number,
 ): Promise<ScanPage> {
-  const { outdated, ...page } = await scanPage(database, leavesOf, from, recordsMax);
+  const { outdated, ...page } = await scanPage(rows, leavesOf, from, recordsMax);
   if (outdated.length === 0) return page;
   // If a deeper table still has the newer entry, compacting the row makes it visible again.
   for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)]))
-    await database.compactRange(key, key);
-  const { outdated: _, ...again } = await scanPage(database, leavesOf, from, recordsMax);
+    await rows.database.compactRange(key, key);
+  const { outdated: _, ...again } = await scanPage(rows, leavesOf, from, recordsMax);
   return again;
 }
 
 async function scanPage(
-  database: Database,
+  rows: WholeRows,
   leavesOf: LeavesOf,
   from: LeafPlace,
   recordsMax: number,
 ): Promise<ScanPage & Pick<Page, 'outdated'>> {
   const page: Page = { records: 0, damaged: [], unlisted: [], outdated: [], miscounted: [] };
-  for (let at: LeafPlace | undefined = from; at !== undefined; at = await nextPlace(database, at)) {
+  for (let at: LeafPlace | undefined = from; at !== undefined; at = await nextPlace(rows.database, at)) {
     if (page.records >= recordsMax) return { ...page, next: at };
     const kept = await leavesOf(at.partition);
     const sums: Sums = new Map();
-    const end = await sumUp(database, page, sums, at, recordsMax);
+    const end = await sumUp(rows, page, sums, at, recordsMax);
     compare(page, at, end, kept, sums);
     if (end < LEAVES_PER_PARTITION) return { ...page, next: { partition: at.partition, leaf: end } };
   }
@@ -67,12 +68,14 @@ async function scanPage(
  * Scans to the end of the partition, or of the leaf in which `recordsMax` is reached. Returns the first unscanned leaf.
  */
 async function sumUp(
-  database: Database,
+  rows: WholeRows,
   page: Page,
   sums: Sums,
   { partition, leaf }: LeafPlace,
   recordsMax: number,
 ): Promise<number> {
+  const { database } = rows;
+  const inFiles: KeyRef[] = [];
   let current = leaf;
   let isOver = false;
   const range = keyspace.leavesRange(partition, { first: leaf, last: LEAVES_PER_PARTITION - 1 });
@@ -83,21 +86,37 @@ async function sumUp(
     if (isOver) return false;
     current = ref.leaf;
     page.records += 1;
-    const record = payload && objectIn(database, key, payload);
-    // A damaged Bloom filter hides an intact row from point lookups, so look it up by key as well.
-    const found = record && database.get(key);
-    if (found === undefined) page.damaged.push(ref);
-    if (record !== undefined) {
-      const sum = sums.get(ref.bucket) ?? new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
-      xorInto(sum, ref.leaf * LEAF_BYTES, record.hash);
-      sums.set(ref.bucket, sum);
-      const row = found && rowOf(database, ref.id, hashOf(found));
-      if (row === 'absent' || row === 'outdated') page.unlisted.push(ref);
-      if (row === 'outdated') page.outdated.push(ref);
-    }
+    if (payload !== undefined && pointerIn(key, payload) !== undefined) inFiles.push(ref);
+    else addRecord(database, { page, sums }, ref, payload && objectIn(database, key, payload)?.hash);
     return true;
   });
+  for (const ref of inFiles) {
+    const found = await rows.findAgain(keyspace.objectKey(ref), ref);
+    await database.ready();
+    // A part that was dropped since the walk has lost its index row too.
+    if (found === 'damaged' || database.find(keyspace.indexKey(ref.id)) !== undefined || database.find(keyspace.objectKey(ref)) !== undefined)
+      addRecord(database, { page, sums }, ref, typeof found === 'object' ? hashOf(found.row) : undefined);
+  }
   return isOver ? current + 1 : LEAVES_PER_PARTITION;
+}
+
+/** @param hash The record's clock hash, or `undefined` if the record is damaged. */
+function addRecord(
+  database: Database,
+  { page, sums }: { readonly page: Page; readonly sums: Sums },
+  ref: KeyRef,
+  hash: Uint8Array | undefined,
+): void {
+  // A damaged Bloom filter hides an intact row from point lookups, so look it up by key as well.
+  const found = hash && database.get(keyspace.objectKey(ref));
+  if (found === undefined) page.damaged.push(ref);
+  if (hash === undefined) return;
+  const sum = sums.get(ref.bucket) ?? new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
+  xorInto(sum, ref.leaf * LEAF_BYTES, hash);
+  sums.set(ref.bucket, sum);
+  const row = found && rowOf(database, ref.id, hashOf(found));
+  if (row === 'absent' || row === 'outdated') page.unlisted.push(ref);
+  if (row === 'outdated') page.outdated.push(ref);
 }
 
 /** State of a good record's index row. It counts as absent if the key's conflict row is damaged, missing or left over. */

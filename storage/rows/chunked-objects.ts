@@ -15,7 +15,6 @@ import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { cutObject, joinObject } from '../../p2p/causality/object-pieces.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { chunkKey } from '../base/keyspace.ts';
-import { chunkSchemaUpgrade } from './schema.ts';
 import { applyChange, type ChangedTo, nextChange } from './sibling-changes.ts';
 
 /** Smaller objects are stored whole, because chunks would cost more than they save. */
@@ -64,7 +63,6 @@ export function chunkObject(
   return {
     manifest: encodeManifest({ parts, length: object.length, crc: crc32(object), head: pieces.head }),
     operations: [
-      ...chunkSchemaUpgrade(find),
       putOperation(chunkKey(key, parts), change),
       ...dropChunks(key, manifest, parts),
     ],

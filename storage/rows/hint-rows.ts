@@ -1,9 +1,11 @@
-/** Reads and writes the object of a hint, whole or chunked. */
+/** Reads and writes the object of a hint, whole, chunked or as a pointer. */
 import type { Mutation } from '../../p2p/ports.ts';
-import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
+import { type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { hintKey } from '../base/keyspace.ts';
-import { dropChunks, findWhole, joinChunks, lengthOf, CHUNKED_BYTES_MIN, chunkObject } from './chunked-objects.ts';
-import { hintManifestOf, hintObject, hintPrefix } from './records.ts';
+import { dropChunks, joinChunks, lengthOf, CHUNKED_BYTES_MIN, chunkObject } from './chunked-objects.ts';
+import { hintManifestOf, hintObject, hintPrefix, pointerIn, withPointer } from './records.ts';
+import type { PartFiles } from '../parts/part-files.ts';
+import { type Pointer, pointsTo } from '../parts/pointer.ts';
 
 type HintMutation = Extract<Mutation, { readonly kind: 'hint' }>;
 
@@ -15,20 +17,15 @@ export function wholeHint({ target, ref, object }: HintMutation): Operation {
   return putOperation(hintKey(target, ref.id), hintPrefix(ref), object);
 }
 
-/**
- * Returns the hinted object of a row found by a walk, rereading the row only if it is chunked. Returns `undefined` if
- * it is damaged or gone.
- */
-export function hintIn(database: Database, key: Buffer, payload: Buffer): Uint8Array | undefined {
-  if (hintManifestOf(payload) === undefined) return hintObject(payload);
-  const found = findWhole(database, key, hintManifestOf);
-  return found === undefined || found === 'damaged' ? undefined : (found.joined ?? hintObject(found.row));
+export function hintPointer({ target, ref }: HintMutation, pointer: Pointer): Operation {
+  const key = hintKey(target, ref.id);
+  return putOperation(key, withPointer(key, hintPrefix(ref), pointer));
 }
 
 /** The size of the hinted object in bytes. */
-export function hintLength(payload: Buffer): number {
+export function hintLength(key: Buffer, payload: Buffer): number {
   const manifest = hintManifestOf(payload);
-  return manifest === undefined ? hintObject(payload).length : lengthOf(manifest);
+  return manifest === undefined ? (pointerIn(key, payload) ?? hintObject(payload)).length : lengthOf(manifest);
 }
 
 /** A stored hint, with the size under which it was counted. */
@@ -38,7 +35,7 @@ export interface KeptHint {
   readonly row: Buffer | undefined;
 }
 
-/** @param whole The prepared row, if the hint is too small to be chunked. */
+/** @param whole The prepared row, if the hint is too small to be chunked or has a part file. */
 export function hintRows(
   from: HintMutation,
   whole: Operation | undefined,
@@ -56,7 +53,9 @@ export function hintRows(
  * Deletes a hint unless it has been replaced by another object. A damaged hint is deleted too, since it cannot be
  * delivered.
  */
-export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, find: FindRow): readonly Operation[] {
+export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, { find, files }: { readonly find: FindRow; readonly files: PartFiles }): readonly Operation[] {
+  const pointer = kept.row && pointerIn(key, kept.row);
+  if (pointer !== undefined) return files.isDamaged(pointer.name) || pointsTo(pointer, object) ? [deleteOperation(key)] : [];
   const manifest = manifestIn(kept);
   const current = kept.row && (manifest instanceof Uint8Array ? joinChunks(key, manifest, find) : hintObject(kept.row));
   if (current !== undefined && Buffer.compare(current, object) !== 0) return [];

@@ -3,13 +3,14 @@ import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { isHintKey, type KeyRange, objectKey, parseChunkKey } from '../base/keyspace.ts';
 import { dropChunks, findWhole, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
-import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix } from './records.ts';
+import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix, withPointer } from './records.ts';
+import type { Pointer } from '../parts/pointer.ts';
 
 const CHUNK_ROWS = 64;
 
 type ObjectMutation = Extract<Mutation, { readonly kind: 'object' }>;
 
-export interface FoundObject {
+interface FoundObject {
   readonly hash: Uint8Array;
   readonly object: Uint8Array;
 }
@@ -23,24 +24,18 @@ export function wholeObject({ ref, object, summary }: ObjectMutation): Operation
   return putOperation(objectKey(ref), objectPrefix(summary.hash), object);
 }
 
-export function findObject(database: Database, key: Buffer): FoundObject | 'damaged' | undefined {
-  const found = findWhole(database, key, manifestOf);
-  if (found === undefined || found === 'damaged') return found;
-  return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
+export function objectPointer({ ref, summary }: ObjectMutation, pointer: Pointer): Operation {
+  const key = objectKey(ref);
+  return putOperation(key, withPointer(key, objectPrefix(summary.hash), pointer));
 }
 
-/** Like `findObject`, but reads on the thread pool so that a large object does not block other reads. */
-export async function findLargeObject(database: Database, key: Buffer): Promise<FoundObject | 'damaged' | undefined> {
-  const row = await database.findLarge(key);
-  if (row === undefined || row === 'damaged') return row;
-  return manifestOf(row) === undefined ? { hash: hashOf(row), object: objectOf(row) } : findObject(database, key);
-}
-
-/** Returns the object of a row found by a walk, rereading the row only if it is chunked. */
+/**
+ * Returns the object of a row found by a walk, rereading the row only if it is chunked. The row must not be a pointer.
+ */
 export function objectIn(database: Database, key: Buffer, payload: Buffer): FoundObject | undefined {
-  if (manifestOf(payload) === undefined) return { hash: hashOf(payload), object: objectOf(payload) };
-  const found = findObject(database, key);
-  return found === 'damaged' ? undefined : found;
+  const found = manifestOf(payload) === undefined ? { row: payload, joined: undefined } : findWhole(database, key, manifestOf);
+  if (found === undefined || found === 'damaged') return undefined;
+  return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
 }
 
 /**

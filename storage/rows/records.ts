@@ -3,7 +3,8 @@
  *
  *   object    hash length:1, clock hash, object (the hash comes first, so that leaves need no decoder)
  *             or 128 + hash length:1, clock hash, chunk manifest (`chunked-objects.ts`)
- *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf, a chunk manifest instead
+ *             or 64 + hash length:1, clock hash, pointer to a part file (`parts/pointer.ts`)
+ *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf a chunk manifest instead, with 64 + leaf a pointer
  *   marks     count, then for each earlier version, oldest first: actor, counter, keptAt, slot
  *   deletion  the wall-clock time in milliseconds since which the key has only tombstones
  *   summary   the fields of KeySummary in order; see `encodeSummary`
@@ -14,11 +15,14 @@ import type { KeyRef } from '../../p2p/types.ts';
 import { ByteReader } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { CRC_BYTES } from '../base/envelope.ts';
-import { parseRowKey } from '../base/keyspace.ts';
+import { isHintKey, parseRowKey } from '../base/keyspace.ts';
+import { decodePointer, encodePointer, type Pointer } from '../parts/pointer.ts';
 
 const TEXT_MAX_BYTES = 65_536;
-const HASH_MAX_BYTES = 127;
+const HASH_MAX_BYTES = 63;
 const IS_CHUNKED = 0x80;
+const IS_IN_FILE = 0x40;
+const FLAGS = IS_CHUNKED | IS_IN_FILE;
 const SLOTS_MAX = 65_535;
 const HINT_HEADER_BYTES = 19;
 
@@ -45,7 +49,7 @@ export function manifestOf(payload: Buffer): Uint8Array | undefined {
 }
 
 function hashLength(payload: Buffer): number {
-  return (payload[0] ?? 0) & ~IS_CHUNKED;
+  return (payload[0] ?? 0) & ~FLAGS;
 }
 
 export function hintPrefix(ref: KeyRef, isParted = false): Buffer {
@@ -65,6 +69,22 @@ export function hintManifestOf(payload: Buffer): Uint8Array | undefined {
   return ((payload[2] ?? 0) & IS_CHUNKED) === 0 ? undefined : hintObject(payload);
 }
 
+/** The position of the byte with the flags in an object's or a hint's row. */
+const flagsAt = (key: Buffer): number => (isHintKey(key) ? 2 : 0);
+
+/** Returns the pointer of an object's or a hint's row, or `undefined` if LevelDB holds the object. */
+export function pointerIn(key: Buffer, payload: Buffer): Pointer | undefined {
+  return ((payload[flagsAt(key)] ?? 0) & IS_IN_FILE) === 0 ? undefined : decodePointer(payload);
+}
+
+/** @param start The prefix of an object's or a hint's row, or the whole row. */
+export function withPointer(key: Buffer, start: Buffer, pointer: Pointer): Buffer {
+  const prefixBytes = isHintKey(key) ? HINT_HEADER_BYTES : 1 + hashLength(start);
+  const payload = Buffer.concat([start.subarray(0, prefixBytes), encodePointer(pointer)]);
+  payload[flagsAt(key)] = ((payload[flagsAt(key)] ?? 0) & ~FLAGS) | IS_IN_FILE;
+  return payload;
+}
+
 /** Returns the object size, given the size of its hint row. */
 export function hintBytes(sealedBytes: number): number {
   return Math.max(0, sealedBytes - CRC_BYTES - HINT_HEADER_BYTES);
@@ -75,7 +95,7 @@ export function hintRef(id: string, payload: Buffer): KeyRef | undefined {
   const name = parseRowKey(Buffer.from(`h${id}`));
   if (name === undefined || payload.length < HINT_HEADER_BYTES) return undefined;
   const position = new Uint8Array(payload.subarray(3, HINT_HEADER_BYTES));
-  return { ...name, position, partition: payload.readUInt16BE(0), leaf: (payload[2] ?? 0) & ~IS_CHUNKED, id };
+  return { ...name, position, partition: payload.readUInt16BE(0), leaf: (payload[2] ?? 0) & ~FLAGS, id };
 }
 
 export function encodeNotedAt(wallMs: number): Uint8Array {

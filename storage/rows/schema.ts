@@ -1,39 +1,31 @@
 /**
- * The version of the on-disk format. A store stays at version 1, which every release reads, until its first object is
- * chunked.
+ * The version of the on-disk format: 1 at first, 2 with chunked objects, 3 with part files. This release reads all
+ * three, and raises a store to 3 before it writes anything else.
  */
-import { type Database, type FindRow, type Operation, putOperation } from '../level/database.ts';
+import { type Database, putOperation } from '../level/database.ts';
 import { StoreSchemaError } from '../base/errors.ts';
-import { familyRange, systemKey } from '../base/keyspace.ts';
+import { systemKey } from '../base/keyspace.ts';
+import { beginMigration } from '../parts/migration.ts';
 
-const FIRST = 1;
-const WITH_CHUNKS = 2;
+const VERSION = 3;
 const SCHEMA_KEY = systemKey('schema');
 
-/** @throws StoreSchemaError if a newer release wrote the store. The store is left unchanged. */
-export async function checkSchema(database: Database): Promise<void> {
-  const version = savedVersion((key) => database.find(key));
-  if (version === undefined) {
-    // The store is new, or its version row was lost.
-    const hasParts = (await database.nextKey(familyRange('p'))) !== undefined;
-    await database.write([schemaOperation(hasParts ? WITH_CHUNKS : FIRST)]);
-  } else if (version > WITH_CHUNKS) {
-    throw new StoreSchemaError(
-      `the store has version ${version}, this program reads up to ${WITH_CHUNKS}: update the program`,
-    );
-  }
+/** @throws StoreSchemaError if a newer release wrote the store. */
+export function checkSchema(database: Database): void {
+  const version = savedVersion(database) ?? VERSION;
+  if (version > VERSION)
+    throw new StoreSchemaError(`the store has version ${version}, this program reads up to ${VERSION}: update the program`);
 }
 
-/** Returns the version upgrade that must accompany a write of chunks, if it is still needed. */
-export function chunkSchemaUpgrade(find: FindRow): readonly Operation[] {
-  return savedVersion(find) === WITH_CHUNKS ? [] : [schemaOperation(WITH_CHUNKS)];
+/** Raises the version, and schedules the migration if the store may hold parts. */
+export async function raiseSchema(database: Database): Promise<void> {
+  if (savedVersion(database) === VERSION) return;
+  const migration = await beginMigration(database);
+  await database.write([putOperation(SCHEMA_KEY, Buffer.from(String(VERSION))), ...migration]);
 }
 
-function savedVersion(find: FindRow): number | undefined {
-  const saved = find(SCHEMA_KEY);
-  return saved === undefined || saved === 'damaged' ? undefined : Number(saved.toString());
-}
-
-function schemaOperation(version: number): Operation {
-  return putOperation(SCHEMA_KEY, Buffer.from(String(version)));
+/** Returns `undefined` if the store is new or the row is lost. */
+function savedVersion(database: Database): number | undefined {
+  const saved = database.get(SCHEMA_KEY);
+  return saved === undefined ? undefined : Number(saved.toString());
 }

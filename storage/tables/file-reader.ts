@@ -60,10 +60,6 @@ export class FileReader {
     return row?.[1];
   }
 
-  get(key: Buffer): Promise<Buffer | undefined> {
-    return Promise.resolve().then(() => this.getSync(key));
-  }
-
   /** Skips damaged blocks, as LevelDB does. A chunk ends with the row that crosses `highWaterMarkBytes`. */
   iterator(range: KeyRange & { readonly highWaterMarkBytes: number }): {
     nextv(rows: number): Promise<[Buffer, Buffer][]>;

@@ -238,9 +238,9 @@ describe('one owner', () => {
     const level = createLevel(dir);
     await level.open();
     const database = new Database(dir, createLevel, level);
-    await database.write([putOperation(systemKey('schema'), Buffer.from('3'))]);
+    await database.write([putOperation(systemKey('schema'), Buffer.from('4'))]);
     await database.close();
-    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 3.*up to 2/ });
+    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 4.*up to 3/ });
   });
 });
 

@@ -1,49 +1,52 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import { type Commit, GroupCommit } from '../../../../storage/level/group-commit.ts';
 import { prepare } from '../../../../storage/prepared.ts';
 import { hint, keyRef, objectMutation } from '../../../contract/store-samples.ts';
 
-const PART_BYTES = 512 * 1024;
-
 interface Named extends Commit {
   readonly name: string;
 }
 
-const part = (name: string): Named => ({ name, bytes: PART_BYTES, rank: 'part' });
+const part = (name: string): Named => ({ name, bytes: 200, rank: 'part' });
 const write = (name: string): Named => ({ name, bytes: 1_024, rank: 'write' });
 const other = (name: string): Named => ({ name, bytes: 100, rank: 'other' });
 
-async function groupsOf(commits: readonly Named[]): Promise<readonly string[]> {
+/** The files of `slow` are synced only after everything that can be written has been. */
+async function groupsOf(commits: readonly Named[], slow: string, isFailing = false): Promise<readonly string[]> {
   const groups: string[] = [];
   const groupCommit = new GroupCommit<Named>((group) => {
     groups.push(group.map(({ name }) => name).join(' '));
     return Promise.resolve();
   });
-  await Promise.all(commits.map((commit) => groupCommit.submit(commit)));
+  const synced = async (commit: Named): Promise<Named> => {
+    await setImmediate();
+    await setImmediate();
+    if (isFailing) throw new Error('no space');
+    return commit;
+  };
+  const done = commits.map((commit) =>
+    commit.name === slow ? groupCommit.submitWhenReady(commit.rank, synced(commit)) : groupCommit.submit(commit),
+  );
+  const failed = (await Promise.allSettled(done)).filter(({ status }) => status === 'rejected');
+  assert.equal(failed.length, Number(isFailing));
   return groups;
 }
 
 test("FI-19 a user's write overtakes queued file parts", async () => {
-  const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), part('p4'), part('p5'), write('w2')]);
-  assert.deepEqual(groups, ['p1 p2 w1 w2', 'p3 p4', 'p5']);
+  const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), part('p4'), write('w2')], 'p2');
+  assert.deepEqual(groups, ['p1 w1 w2', 'p2 p3 p4']);
 });
 
 test('FI-19 a commit that may depend on earlier writes overtakes none', async () => {
-  const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), other('o1'), write('w2')]);
-  assert.deepEqual(groups, ['p1 p2 p3 w1 o1 w2']);
+  const groups = await groupsOf([part('p1'), part('p2'), write('w1'), other('o1'), write('w2')], 'p2');
+  assert.deepEqual(groups, ['p1 w1', 'p2 o1 w2']);
 });
 
-test('FI-19 a commit without keys adds no syncs to a write', async () => {
-  const parts = Array.from({ length: 8 }, (_, index) => part(`p${index}`));
-  assert.deepEqual(await groupsOf([...parts, other('o'), write('w')]), ['p0 p1 p2 p3 p4 p5 p6 p7 o w']);
-  assert.deepEqual(await groupsOf([...parts.slice(0, 2), other('o'), ...parts.slice(2), write('w')]), [
-    'p0 p1 o w',
-    'p2 p3',
-    'p4 p5',
-    'p6 p7',
-  ]);
+test('FI-19 a part whose file cannot be written fails alone', async () => {
+  assert.deepEqual(await groupsOf([part('p1'), part('p2'), other('o1')], 'p1', true), ['p2 o1']);
 });
 
 test('FI-19 a batch is ranked by the keys that it writes', () => {

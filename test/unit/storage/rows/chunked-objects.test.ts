@@ -254,7 +254,7 @@ test('ST-130 a torn log shows the last whole batch', async () => {
   await store.close();
 });
 
-test('ST-132 a store keeps schema version 1 until it has chunked objects', async () => {
+test('ST-132 a store has version 3 from its first open', async () => {
   const dir = await freshDir();
   const version = async (): Promise<string | undefined> => {
     const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
@@ -263,20 +263,18 @@ test('ST-132 a store keeps schema version 1 until it has chunked objects', async
     return row?.toString('utf8', 4);
   };
   let store = await openStore({ dir });
-  const few = await grow(store, 20);
   await store.close();
-  assert.equal(await version(), '1');
+  assert.equal(await version(), '3');
   store = await openStore({ dir });
-  const many = await grow(store, 60, { from: few });
+  const many = await grow(store, 60);
   await store.close();
-  assert.equal(await version(), '2');
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
   await level.del(SCHEMA_KEY);
   await level.close();
   store = await openStore({ dir });
   assert.deepEqual(await store.read(REF), encodeObject(many));
   await store.close();
-  assert.equal(await version(), '2', 'also when damage took the row');
+  assert.equal(await version(), '3', 'also when damage took the row');
 });
 
 test('ST-132 whole objects of earlier releases are read, then split', async () => {
