@@ -28,7 +28,17 @@ import {
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
 import { dropObject, orphanedChunks, objectRows } from './rows/object-rows.ts';
 import type { PreparedCommit, PreparedMutation } from './prepared.ts';
-import { decodeMarks, decodeSummary, encodeMarks, hintBytes, hintManifestOf, manifestOf, pointerIn, type SlotMark, withPointer } from './rows/records.ts';
+import {
+  decodeMarks,
+  decodeSummary,
+  encodeMarks,
+  hintBytes,
+  hintManifestOf,
+  manifestOf,
+  pointerIn,
+  type SlotMark,
+  withPointer,
+} from './rows/records.ts';
 import { dropChunks } from './rows/chunked-objects.ts';
 import { fileChanges, removingOperation, type TouchedPart, touchedParts } from './parts/file-rows.ts';
 import type { Placement } from './parts/staging.ts';
@@ -276,7 +286,10 @@ export class BatchBuilder {
 
   #addHintDone(draft: Draft, { from, row }: Prepared<'hint-done'>): void {
     const kept = this.#storedHint(draft, from.target, row.key);
-    const dropped = kept === undefined ? [] : dropHint(row.key, kept, from.object, { find: (one) => this.#find(draft, one), files: this.#rows.files });
+    const dropped =
+      kept === undefined
+        ? []
+        : dropHint(row.key, kept, from.object, { find: (one) => this.#find(draft, one), files: this.#rows.files });
     if (kept === undefined || dropped.length === 0) return;
     if (isCounted(draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);
@@ -299,10 +312,14 @@ export class BatchBuilder {
   async #addFiles(draft: Draft, parts: readonly TouchedPart[]): Promise<void> {
     const stored = this.knowsHints ? this.#counters.hints.keys() : await findHintTargets(this.#database);
     const added = [...draft.pending.values()].flatMap(({ key }) => (isHintKey(key) ? [targetOf(key)] : []));
-    const changes = fileChanges(this.#database, parts, [...new Set([...stored, ...added])], (key) => this.#find(draft, key));
+    const changes = fileChanges(this.#database, parts, [...new Set([...stored, ...added])], (key) =>
+      this.#find(draft, key),
+    );
     draft.operations.push(...changes.operations);
-    for (const { key, bytes } of changes.sizes) if (isCounted(draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
-    if (changes.freed.length > 0) draft.operations.push(removingOperation([...this.#rows.files.removing, ...changes.freed]));
+    for (const { key, bytes } of changes.sizes)
+      if (isCounted(draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
+    if (changes.freed.length > 0)
+      draft.operations.push(removingOperation([...this.#rows.files.removing, ...changes.freed]));
     draft.freed = changes.freed;
     draft.mayLeaveOrphans = changes.mayLeaveOrphans;
   }

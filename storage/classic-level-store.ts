@@ -140,15 +140,7 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
     const rows = await openRows(options, database);
     const former = new BatchBuilder(rows);
     await reload(database, former, checks);
-    return new ClassicLevelStore({
-      options,
-      rows,
-      batchBuilder: former,
-      checks,
-      ...opening,
-      saved,
-      archives,
-    });
+    return new ClassicLevelStore({ options, rows, batchBuilder: former, checks, ...opening, saved, archives });
   } catch (error) {
     await database.close();
     throw error;
@@ -237,7 +229,8 @@ class ClassicLevelStore extends StoreReader implements Store {
     if (batch.length === 0) return;
     await (batch.some(needsFile) ? this.#submitWithFiles(batch) : this.#submit(prepare(batch)));
     // Waiting for the removal of freed files keeps their queue short.
-    if (batch.some((mutation) => 'ref' in mutation && mutation.ref.bucket === PARTS_BUCKET)) await this.#rows.files.remove();
+    if (batch.some((mutation) => 'ref' in mutation && mutation.ref.bucket === PARTS_BUCKET))
+      await this.#rows.files.remove();
   }
 
   /** Returns hints, and deletes damaged ones, which cannot be delivered but would still be counted. */
@@ -348,7 +341,10 @@ class ClassicLevelStore extends StoreReader implements Store {
     // Do not mark the close as clean after a refused commit or a lost record: their dots may exist on other members.
     if (!this.#gate.hasRefused && this.#database.corrupt === 0) {
       // If this write fails, the next open merely sees an unclean close.
-      await closeIdentity(this.#dir, this.#database, { ...this.#saved, isSwept: this.#maintenance?.isSwept === true }).catch(() => undefined);
+      await closeIdentity(this.#dir, this.#database, {
+        ...this.#saved,
+        isSwept: this.#maintenance?.isSwept === true,
+      }).catch(() => undefined);
     }
     await this.#database.close();
     this.#checks.closed();
@@ -396,7 +392,12 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   async #submitRows(rows: readonly Operation[], rank: PreparedCommit['rank'] = 'other'): Promise<void> {
-    await this.#submit(commitOf(rows.map((row) => ({ kind: 'system', row })), rank));
+    await this.#submit(
+      commitOf(
+        rows.map((row) => ({ kind: 'system', row })),
+        rank,
+      ),
+    );
   }
 
   async #submit(commit: PreparedCommit): Promise<void> {
@@ -408,12 +409,17 @@ class ClassicLevelStore extends StoreReader implements Store {
     if (this.#closing !== undefined) throw new StoreUnavailableError('the store is closed');
     // No file is written while the store is read-only. An empty commit tests whether it still is.
     const writable = this.#gate.reason === undefined ? Promise.resolve() : this.#submitRows([NO_ROW], 'write');
-    await this.#groups.submitWhenReady(rankOf(batch), writable.then(() => this.#prepareWithFiles(batch)));
+    await this.#groups.submitWhenReady(
+      rankOf(batch),
+      writable.then(() => this.#prepareWithFiles(batch)),
+    );
   }
 
   async #prepareWithFiles(batch: readonly Mutation[]): Promise<PreparedCommit> {
     const files = await stage(this.#rows, batch).catch((error: unknown) => {
-      throw NO_HANDLES.has(describeError(error).code) || error instanceof StoreUnavailableError ? error : this.#gate.shut(error);
+      throw NO_HANDLES.has(describeError(error).code) || error instanceof StoreUnavailableError
+        ? error
+        : this.#gate.shut(error);
     });
     return prepare(batch, files);
   }

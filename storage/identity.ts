@@ -69,7 +69,11 @@ export async function newOpening(
     restoredAt,
   };
   const { actor } = saved;
-  return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved, mayHaveOrphans: before?.isSwept !== true || isRestored || hasLost };
+  return {
+    identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings },
+    saved,
+    mayHaveOrphans: before?.isSwept !== true || isRestored || hasLost,
+  };
 }
 
 /** Durably records the actor and that the store is open. */

@@ -36,13 +36,24 @@ export type PreparedMutation =
     }
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
   /** `row` is `undefined` if the hint may be chunked. */
-  | { readonly kind: 'hint'; readonly from: MutationOf<'hint'>; readonly row: Operation | undefined; readonly file: Placement | undefined }
+  | {
+      readonly kind: 'hint';
+      readonly from: MutationOf<'hint'>;
+      readonly row: Operation | undefined;
+      readonly file: Placement | undefined;
+    }
   | { readonly kind: 'hint-done'; readonly from: MutationOf<'hint-done'>; readonly row: Operation }
   /** The operations depend on the versions already stored. */
   | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
   /** Replaces an object or a hint by a pointer, if `row` is still its payload; see `parts/migration.ts`. */
-  | { readonly kind: 'move'; readonly from: { readonly ref: KeyRef }; readonly key: Buffer; readonly row: Buffer; readonly file: Placement }
+  | {
+      readonly kind: 'move';
+      readonly from: { readonly ref: KeyRef };
+      readonly key: Buffer;
+      readonly row: Buffer;
+      readonly file: Placement;
+    }
   /** Frees a part file of this key unless a row refers to it; see `parts/sweep.ts`. */
   | { readonly kind: 'sweep'; readonly from: { readonly ref: KeyRef }; readonly name: string }
   | { readonly kind: 'load'; readonly partition: PartitionId }
@@ -55,7 +66,10 @@ export interface PreparedCommit extends Commit {
 
 /** @param files The part files that have been written for the batch. */
 export function prepare(batch: readonly Mutation[], files?: Placements): PreparedCommit {
-  return commitOf(batch.map((mutation) => prepareOne(mutation, files?.get(mutation))), rankOf(batch));
+  return commitOf(
+    batch.map((mutation) => prepareOne(mutation, files?.get(mutation))),
+    rankOf(batch),
+  );
 }
 
 export function commitOf(mutations: readonly PreparedMutation[], rank: Commit['rank']): PreparedCommit {
@@ -134,7 +148,8 @@ function prepareObject(from: MutationOf<'object'>, file: Placement | undefined):
   return {
     kind: 'object',
     from,
-    object: file === undefined ? (mayBeChunked(from) ? undefined : wholeObject(from)) : objectPointer(from, file.pointer),
+    object:
+      file === undefined ? (mayBeChunked(from) ? undefined : wholeObject(from)) : objectPointer(from, file.pointer),
     file,
     row: putOperation(indexKey(ref.id), encoded),
     conflict: summary.siblings > 1 ? putOperation(conflict, encoded) : deleteOperation(conflict),

@@ -17,7 +17,18 @@ import * as keyspace from './base/keyspace.ts';
 import type { ClockHash, WholeRows } from './parts/whole-rows.ts';
 import { hintLength } from './rows/hint-rows.ts';
 import { LEAF_BYTES, xorInto } from './rows/merkle-leaves.ts';
-import { decodeMarks, decodeNotedAt, decodeSummary, hintManifestOf, hintObject, hintRef, manifestOf, objectOf, plain, pointerIn } from './rows/records.ts';
+import {
+  decodeMarks,
+  decodeNotedAt,
+  decodeSummary,
+  hintManifestOf,
+  hintObject,
+  hintRef,
+  manifestOf,
+  objectOf,
+  plain,
+  pointerIn,
+} from './rows/records.ts';
 
 const CHUNK_ROWS = 256;
 /** The maximum number of damaged hints reported by one call. */
@@ -218,7 +229,9 @@ export class StoreReader {
       if (ref.bucket !== PARTS_BUCKET) continue;
       const sum =
         sums.get(ref.leaf) ??
-        Uint8Array.from(this.#database.get(keyspace.leafRowKey(ref.partition, ref.bucket, ref.leaf)) ?? new Uint8Array(LEAF_BYTES));
+        Uint8Array.from(
+          this.#database.get(keyspace.leafRowKey(ref.partition, ref.bucket, ref.leaf)) ?? new Uint8Array(LEAF_BYTES),
+        );
       xorInto(sum, 0, hash);
       sums.set(ref.leaf, sum);
     }

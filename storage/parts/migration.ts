@@ -9,7 +9,15 @@
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
-import { familyRange, isHintKey, justAfter, type KeyRange, parseObjectKey, rowsRange, systemKey } from '../base/keyspace.ts';
+import {
+  familyRange,
+  isHintKey,
+  justAfter,
+  type KeyRange,
+  parseObjectKey,
+  rowsRange,
+  systemKey,
+} from '../base/keyspace.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { NO_ROW } from '../level/purge.ts';
 import { hintRef, pointerIn } from '../rows/records.ts';

@@ -94,7 +94,11 @@ async function sumUp(
     const found = await rows.findAgain(keyspace.objectKey(ref), ref);
     await database.ready();
     // A part that was dropped since the walk has lost its index row too.
-    if (found === 'damaged' || database.find(keyspace.indexKey(ref.id)) !== undefined || database.find(keyspace.objectKey(ref)) !== undefined)
+    if (
+      found === 'damaged' ||
+      database.find(keyspace.indexKey(ref.id)) !== undefined ||
+      database.find(keyspace.objectKey(ref)) !== undefined
+    )
       addRecord(database, { page, sums }, ref, typeof found === 'object' ? hashOf(found.row) : undefined);
   }
   return isOver ? current + 1 : LEAVES_PER_PARTITION;

@@ -62,10 +62,7 @@ export function chunkObject(
   const parts = kept + 1;
   return {
     manifest: encodeManifest({ parts, length: object.length, crc: crc32(object), head: pieces.head }),
-    operations: [
-      putOperation(chunkKey(key, parts), change),
-      ...dropChunks(key, manifest, parts),
-    ],
+    operations: [putOperation(chunkKey(key, parts), change), ...dropChunks(key, manifest, parts)],
   };
 }
 

@@ -53,9 +53,15 @@ export function hintRows(
  * Deletes a hint unless it has been replaced by another object. A damaged hint is deleted too, since it cannot be
  * delivered.
  */
-export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, { find, files }: { readonly find: FindRow; readonly files: PartFiles }): readonly Operation[] {
+export function dropHint(
+  key: Buffer,
+  kept: KeptHint,
+  object: Uint8Array,
+  { find, files }: { readonly find: FindRow; readonly files: PartFiles },
+): readonly Operation[] {
   const pointer = kept.row && pointerIn(key, kept.row);
-  if (pointer !== undefined) return files.isDamaged(pointer.name) || pointsTo(pointer, object) ? [deleteOperation(key)] : [];
+  if (pointer !== undefined)
+    return files.isDamaged(pointer.name) || pointsTo(pointer, object) ? [deleteOperation(key)] : [];
   const manifest = manifestIn(kept);
   const current = kept.row && (manifest instanceof Uint8Array ? joinChunks(key, manifest, find) : hintObject(kept.row));
   if (current !== undefined && Buffer.compare(current, object) !== 0) return [];

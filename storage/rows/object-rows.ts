@@ -33,7 +33,8 @@ export function objectPointer({ ref, summary }: ObjectMutation, pointer: Pointer
  * Returns the object of a row found by a walk, rereading the row only if it is chunked. The row must not be a pointer.
  */
 export function objectIn(database: Database, key: Buffer, payload: Buffer): FoundObject | undefined {
-  const found = manifestOf(payload) === undefined ? { row: payload, joined: undefined } : findWhole(database, key, manifestOf);
+  const found =
+    manifestOf(payload) === undefined ? { row: payload, joined: undefined } : findWhole(database, key, manifestOf);
   if (found === undefined || found === 'damaged') return undefined;
   return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
 }

@@ -14,7 +14,9 @@ const SCHEMA_KEY = systemKey('schema');
 export function checkSchema(database: Database): void {
   const version = savedVersion(database) ?? VERSION;
   if (version > VERSION)
-    throw new StoreSchemaError(`the store has version ${version}, this program reads up to ${VERSION}: update the program`);
+    throw new StoreSchemaError(
+      `the store has version ${version}, this program reads up to ${VERSION}: update the program`,
+    );
 }
 
 /** Raises the version, and schedules the migration if the store may hold parts. */
