@@ -61,6 +61,7 @@ async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly 
   try {
     pair = await start(dir);
     const steps = new Phases(pair, join(dir, 'source'), Number(options.mib));
+    await steps.warmUp();
     const rows: Row[] = [];
     for (const phase of phases) {
       console.error(`${pair.name} (processes ${pair.pids().join(', ')}): ${phase}`);

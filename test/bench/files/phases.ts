@@ -13,6 +13,8 @@ const EDIT_BYTES = 1_024;
 const CRASH_FILES = 8;
 const MEMORY_AFTER_MS = 60_000;
 const QUIET_MS = 10_000;
+/** A member opens its search index ten seconds after its start, which is no cost of a file. */
+const STARTED_AFTER_MS = 12_000;
 
 export interface Row {
   readonly label: string;
@@ -36,6 +38,14 @@ export class Phases {
     this.#pair = pair;
     this.#source = source;
     this.#bytes = mebibytes * MEBIBYTE;
+  }
+
+  /** Shares a tiny file, and waits for the work that follows any start. */
+  async warmUp(): Promise<void> {
+    await writeFile(this.#source, randomBytes(EDIT_BYTES));
+    const transfer = await this.#pair.save('tiny', this.#source);
+    await transfer();
+    await sleep(STARTED_AFTER_MS);
   }
 
   async new(): Promise<readonly Row[]> {
@@ -92,8 +102,9 @@ export class Phases {
     const label = `start after kill -9 with ${(this.#files * this.#bytes) / MEBIBYTE} MiB: processor, s`;
     const start = { label, value: cpuSeconds(restarted), mark: { most: 1 } };
     const memory = await this.#memoryRows('that start', restarted);
+    const minute = { label: 'the first minute of that start: processor, s', value: cpuSeconds(restarted) };
     await this.#verify();
-    return [start, ...memory];
+    return [start, minute, ...memory];
   }
 
   get #name(): string {
@@ -128,10 +139,11 @@ export class Phases {
   async #memoryRows(after: string, pids: readonly number[]): Promise<readonly Row[]> {
     await sleep(Math.max(0, this.#restedMs + MEMORY_AFTER_MS - performance.now()));
     const all = pids.map(memoryOf);
+    const mark = { most: 120 };
     const most = (field: 'residentBytes' | 'ownBytes'): number => Math.max(...all.map((one) => one[field])) / MEBIBYTE;
     return [
-      { label: `memory a minute after ${after}: resident, MiB`, value: most('residentBytes'), mark: { most: 120 } },
-      { label: `memory a minute after ${after}: without mapped files, MiB`, value: most('ownBytes') },
+      { label: `memory a minute after ${after}: resident, MiB`, value: most('residentBytes'), mark },
+      { label: `memory a minute after ${after}: without mapped files, MiB`, value: most('ownBytes'), mark },
     ];
   }
 
