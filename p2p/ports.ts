@@ -54,12 +54,14 @@ export type Lane = 'quorum' | 'bulk';
 export const PARTS_BUCKET = '.ringleaf-file-parts';
 /** The bucket that records where keys were moved to. */
 export const MOVES_BUCKET = '.ringleaf-moves';
+/** The bucket that tells every device which versions were emptied from the Trash. */
+export const TRASH_BUCKET = '.ringleaf-trash';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 
 /** Lists and events omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {
-  return bucket === PARTS_BUCKET || bucket === MOVES_BUCKET;
+  return bucket === PARTS_BUCKET || bucket === MOVES_BUCKET || bucket === TRASH_BUCKET;
 }
 
 /** File parts are large and come in bursts, so they use the bulk lane. */

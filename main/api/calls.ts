@@ -14,6 +14,7 @@ import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
 import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
 import { TEAM_CALLS, type TeamHost } from '../team/calls.ts';
+import { TRASH_CALLS, type TrashHost } from '../trash/calls.ts';
 
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
 export type CallHost = BackupHost &
@@ -27,11 +28,13 @@ export type CallHost = BackupHost &
   SearchHost &
   SheetsHost &
   StatusHost &
-  TeamHost;
+  TeamHost &
+  TrashHost;
 
 const DECLARED = {
   ...RECORD_CALLS,
   ...HISTORY_CALLS,
+  ...TRASH_CALLS,
   ...JOB_CALLS,
   ...FILE_CALLS,
   ...EDITING_CALLS,

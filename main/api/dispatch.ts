@@ -91,9 +91,11 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     if (stopEngine === undefined) return undefined;
     const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
     const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
+    const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
     return () => {
       stopLocal();
       stopEngine();
+      stopTrash();
       stopJobs();
     };
   };

@@ -12,7 +12,7 @@
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BackupSibling, BucketSettings, Command, ExportOutcome } from '../../p2p/index.ts';
-import { DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX } from '../../p2p/index.ts';
+import { DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
@@ -81,9 +81,9 @@ const SETTINGS_LINE = v.object({
   merging: v.exactOptional(merging),
 });
 
-/** Whether a bucket's settings belong in a backup. Markers that describe the team itself do not. */
+/** Whether a bucket belongs in a backup. Markers that describe the team's devices do not. */
 export function isBackedUp(bucket: string): boolean {
-  return bucket !== ASKED_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
+  return bucket !== ASKED_BUCKET && bucket !== TRASH_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
 }
 
 /** Includes the line feed. */

@@ -157,7 +157,7 @@ async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): A
   for (const areParts of [true, false]) {
     for await (const { ref, object, target } of objects(store, team.partitions)) {
       if (areParts && target === undefined) missing -= 1;
-      if ((ref.bucket === PARTS_BUCKET) !== areParts) continue;
+      if ((ref.bucket === PARTS_BUCKET) !== areParts || !isBackedUp(ref.bucket)) continue;
       const backup = areParts && files.has(ref.key.split('/')[1] ?? '') ? anyOf(ref, object) : backupOf(ref, object);
       if (backup !== undefined && isWorthALine(backup, areParts)) yield keyLine(ref.bucket, ref.key, backup);
     }

@@ -49,7 +49,7 @@ export async function* exportLines(
   const settings = new Map(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
-  const names = only === undefined ? [...new Set([...buckets, ...settings.keys()])] : [only];
+  const names = only === undefined ? [...new Set([...buckets.filter(isBackedUp), ...settings.keys()])] : [only];
   const reading = await readingOf(
     engine,
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },

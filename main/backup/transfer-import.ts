@@ -140,9 +140,9 @@ class ImportRun {
       this.#fail(line, error);
       return;
     }
+    // Older releases export markers like any other settings.
+    if (!isBackedUp(command.bucket)) return;
     if (command.kind === 'import-bucket') {
-      // Older releases export markers like any other settings.
-      if (!isBackedUp(command.bucket)) return;
       await this.#idle();
       await this.#importLine(line, command);
       return;

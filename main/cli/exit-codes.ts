@@ -32,6 +32,7 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   INVITE_USED: 1,
   INVITER_UNREACHABLE: 5,
   MDNS_OFF: 4,
+  NEEDS_UPDATE: 4,
   CANNOT_LISTEN: 4,
   KEYCHAIN_UNAVAILABLE: 4,
   NOT_YET: 4,

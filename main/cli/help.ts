@@ -38,6 +38,16 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
     options: ['context', 'r', ...WRITING],
   },
   undelete: { words: 'BUCKET KEY', does: 'restore a deleted key and the files that it links to' },
+  trash: {
+    words: '[BUCKET [KEY]]',
+    does: 'count what is in the Trash, and name the devices that an emptying waits for',
+  },
+  'empty-trash': {
+    words: '[BUCKET [KEY]]',
+    does: 'remove deleted keys and their versions for good, on every device',
+    options: ['yes'],
+  },
+  space: { words: '', does: 'show what takes the space, on this device and in the team' },
   mv: {
     words: 'BUCKET KEY TO_BUCKET TO_KEY',
     does: 'move a key with its history and attachments, and rewrite the links to it',
@@ -188,6 +198,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   reachable: ['', 'a backup of what can be read now, also while few devices are there'],
   deleted: ['', 'deleted keys too'],
   folder: ['', 'the keys are prefixes'],
+  yes: ['', 'do not ask for confirmation'],
   force: ['', 'do not wait until others have everything'],
   forget: ['', 'stop dialling this address, or stop keeping this'],
   words: ['', 'the six words by which people compare their devices'],

@@ -10,6 +10,7 @@ const keys = () => import('./key-commands.ts');
 const team = () => import('./team-commands.ts');
 const moving = () => import('./job-commands.ts');
 const editing = () => import('./editing-commands.ts');
+const emptying = () => import('./trash-commands.ts');
 const linking = () => import('./link-commands.ts');
 const keeping = () => import('./local-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
@@ -23,6 +24,9 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   patch: async () => (await keys()).patch,
   del: async () => (await keys()).del,
   undelete: async () => (await keys()).undelete,
+  trash: async () => (await emptying()).trash,
+  'empty-trash': async () => (await emptying()).emptyTrash,
+  space: async () => (await emptying()).space,
   mv: async () => (await moving()).mv,
   duplicate: async () => (await moving()).duplicate,
   'del-all': async () => (await moving()).deleteAll,

@@ -129,7 +129,7 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
 }
 
 /** Ctrl-C and end of input count as no. */
-async function saysYes(question: string): Promise<boolean> {
+export async function saysYes(question: string): Promise<boolean> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
   const said = await Promise.race([terminal.question(question), gone]);

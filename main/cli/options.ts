@@ -32,6 +32,7 @@ export const OPTIONS = {
   reachable: { type: 'boolean' },
   deleted: { type: 'boolean' },
   folder: { type: 'boolean' },
+  yes: { type: 'boolean' },
   force: { type: 'boolean' },
   forget: { type: 'boolean' },
   words: { type: 'boolean' },
@@ -53,6 +54,7 @@ export type OptionName = Exclude<
   | 'reachable'
   | 'deleted'
   | 'folder'
+  | 'yes'
   | 'force'
   | 'forget'
   | 'words'

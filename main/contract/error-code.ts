@@ -26,6 +26,7 @@ export type ErrorCode =
   | 'INVITE_USED'
   | 'INVITER_UNREACHABLE'
   | 'MDNS_OFF'
+  | 'NEEDS_UPDATE'
   | 'CANNOT_LISTEN'
   | 'KEYCHAIN_UNAVAILABLE'
   | 'NOT_YET'
@@ -47,6 +48,8 @@ export interface ApiErrorBody {
   readonly away?: readonly string[];
   /** With `NOT_FOUND` for a deleted key: the context of the deletion, for writing the key again. */
   readonly context?: string;
+  /** With `NEEDS_UPDATE`: ids of the members that have to be updated, or be online once. */
+  readonly behind?: readonly string[];
   /** With `NOT_FOUND` for a moved key: where its value is now. */
   readonly movedTo?: { readonly bucket: string; readonly key: string };
 }

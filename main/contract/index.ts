@@ -16,6 +16,7 @@ import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
 import type { StatusCalls } from './status.ts';
 import type { TeamCalls } from './team.ts';
+import type { TrashCalls } from './trash.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
 
 export type * from './activity.ts';
@@ -36,6 +37,7 @@ export type * from './sheet-report.ts';
 export type * from './status.ts';
 export type * from './summary.ts';
 export type * from './team.ts';
+export type * from './trash.ts';
 export type * from './typing.ts';
 export type { DialOutcome, DoctorFacts } from './doctor-facts.ts';
 export type { DialResult, DoctorReport, Finding, Layer, Severity } from './doctor-report.ts';
@@ -43,6 +45,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
   HistoryCalls &
+  TrashCalls &
   MoveCalls &
   FileCalls &
   EditingCalls &
@@ -88,6 +91,8 @@ export type ApiEvent =
   | { readonly type: 'job'; readonly job: Job }
   /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */
   | { readonly type: 'local' }
+  /** Items were emptied from the Trash, or the result of the `emptying` call changed. */
+  | { readonly type: 'trash' }
   /** A member joined, left, went offline or came back. */
   | { readonly type: 'members' }
   /** A phone was added, removed, connected or disconnected. */

@@ -84,7 +84,13 @@ export interface Status {
     }[];
   };
   readonly reaping: Reaping;
-  readonly disk: { readonly readOnly: string | null; readonly corruptRecords: number; readonly scrub: ScrubInfo };
+  readonly disk: {
+    readonly readOnly: string | null;
+    readonly corruptRecords: number;
+    readonly scrub: ScrubInfo;
+    /** The entries of `warnings` that report a device low on disk space. Absent if there are none. */
+    readonly low?: readonly string[];
+  };
   readonly quorum: {
     readonly n: number | 'all';
     readonly r: number | QuorumWord;

@@ -62,6 +62,10 @@ export interface Engine {
   onNotice(handler: (notice: Notice) => void): () => void;
   /** Reports each key that gains a sibling, in any bucket. */
   onConflict(handler: (name: { readonly bucket: BucketName; readonly key: string }) => void): () => void;
+  /** Reports each key of the bucket that changes on this device. Also works for the product's own buckets. */
+  onKeyChange(bucket: BucketName, handler: (key: string) => void): () => void;
+  /** Whether the member refuses some of its teammates' writes for lack of disk space. */
+  isLowOnDisk(member: MemberId): boolean;
   members(): readonly MemberSnapshot[];
   /** Returns a member's device name in constant time; empty if unknown. */
   nameOf(member: MemberId): string;
@@ -84,6 +88,8 @@ export interface Engine {
   condition(): {
     readonly quarantine: string | undefined;
     readonly warnings: readonly string[];
+    /** The warnings that are about disk space. */
+    readonly lowDisks?: readonly string[];
     readonly lowPeerDisks?: readonly string[];
   };
   /** `joining` lists other members that are still fetching their partitions. */

@@ -1,6 +1,6 @@
 /** Normalizes names to NFC and validates them, so that a composed and a decomposed "é" are the same key. */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../p2p/bounds.ts';
-import { LEVEL_BUCKETS, PARTS_BUCKET } from '../../p2p/ports.ts';
+import { LEVEL_BUCKETS, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -9,7 +9,7 @@ const PLAIN = /^[\x20-\x7e]+$/;
 const CONTROL = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
 
-/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts and levels. */
+/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);
   if (bucket === PARTS_BUCKET)
@@ -17,6 +17,8 @@ export function toBucket(text: string): string {
       'BAD_REQUEST',
       `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
     );
+  if (bucket === TRASH_BUCKET)
+    throw new ApiError('BAD_REQUEST', `The bucket "${TRASH_BUCKET}" is reserved for Ringleaf itself.`);
   if (bucket.startsWith(LEVEL_BUCKETS))
     throw new ApiError('BAD_REQUEST', `Buckets that begin with "${LEVEL_BUCKETS}" are reserved for Ringleaf itself.`);
   return bucket;

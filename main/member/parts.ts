@@ -189,6 +189,11 @@ async function openMembership(
       driver.onNotice((notice) => {
         if (notice.kind === 'conflict') handler(notice);
       }),
+    onKeyChange: (bucket, handler) =>
+      driver.onNotice((notice) => {
+        if ('by' in notice && 'context' in notice && notice.bucket === bucket) handler(notice.key);
+      }),
+    isLowOnDisk: (member) => driver.isLowOnDisk(member),
     members,
     nameOf: (member) => driver.nameOf(member),
     personOf: (member) => driver.personOf(member),

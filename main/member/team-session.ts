@@ -29,6 +29,8 @@ import type {
   Profile,
   RunningHost,
 } from '../engine/engine.ts';
+import { Emptyings } from '../trash/emptyings.ts';
+import { ReceivedMarkers } from '../trash/received-markers.ts';
 import { Invites } from '../team/invites.ts';
 import { TeamLevel } from '../team/level.ts';
 import { SavedAddresses } from '../device/saved-addresses.ts';
@@ -51,6 +53,7 @@ export interface TeamSession extends TeamServices {
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
   readonly jobs: Jobs;
+  readonly emptyings: Emptyings;
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
   readonly level: TeamLevel;
@@ -107,6 +110,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const { engine } = membership;
   const level = new TeamLevel({ engine, team: charter.team.id, self: identity.signer.member });
   if (isActive(engine.standing().status)) void level.announce();
+  const received = await ReceivedMarkers.open(engine, store);
   let lost: ListenPlan['lost'] = [];
   const start = async (): Promise<RunningHost> => {
     await assertCanListen(init.options.listen);
@@ -173,6 +177,14 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     wallMs: Date.now,
     earliestMs: () => engine.earliestMs(),
   });
+  const emptyings = new Emptyings({
+    engine,
+    store,
+    received,
+    self: identity.signer.member,
+    free: (ids) => collector.free(ids),
+    log: init.log,
+  });
 
   const invite = async (expiresInMs: number, madeFor?: MemberId): Promise<NewInvite> => {
     await network?.online;
@@ -217,6 +229,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     moves,
     jobs,
     collector,
+    emptyings,
     files,
     level,
     online: network?.online ?? Promise.resolve(),
@@ -230,6 +243,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       level.stop();
       jobs.close();
       merging.stop();
+      emptyings.stop();
       collector.stop();
       scarce.stop();
       await local.stop();

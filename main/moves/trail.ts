@@ -82,7 +82,7 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
  * Separates the versions of the note that has this context from those of a note that it replaced at the key. Versions
  * of notes that had moved away are dropped.
  */
-function splitVersions(
+export function splitVersions(
   lineage: Lineage,
   context: CausalContext,
   versions: readonly EarlierVersion[],
@@ -121,6 +121,6 @@ export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> 
   await writeStep(ports, name, note, { id: ['title', note.dot], past: unionOf([covering([note]), ...answers]) });
 }
 
-async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
+export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
   return (await readMoves(ports, log)).find((move) => move.id === id);
 }

@@ -1,6 +1,6 @@
 /** Calls that read, write and list records, and that configure their buckets. */
 import * as v from 'valibot';
-import { ALL_KEYS, isInternalBucket, type BucketSettings } from '../../p2p/index.ts';
+import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { BucketInfo, Api } from '../contract/index.ts';
 import { execute, readKey, toConflictPage, toKeyPage, toWriteResult } from '../engine/outcomes.ts';
@@ -40,7 +40,13 @@ import { withFallback } from '../engine/offline-fallback.ts';
 import { inKeyOrder, patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 
-export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<AutoMerge, 'merge'> } };
+export type RecordsHost = WriteHost & {
+  readonly session: {
+    readonly merging: Pick<AutoMerge, 'merge'>;
+    /** Lists omit the deletions that were emptied from the Trash. */
+    readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
+  };
+};
 
 const KEYS_LIMIT_DEFAULT = 100;
 /** Maximum keys per call. Values are at most 1 MiB, so a result is at most 64 MiB. */
@@ -289,15 +295,17 @@ interface KeyRange {
   readonly isHere: boolean;
 }
 
-function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
+async function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
   const engine = engineOf(host);
+  const isEmptied = range.withDeleted ? await host.session.emptyings.isEmptied() : () => false;
   return skipEmptyPages(after, async (cursor) => {
     const { entries, ...rest } = await execute(
       engine,
       { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor },
       'listed',
     );
-    return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [range.bucket, row]) };
+    const listed = entries.filter((row) => !isEmptied(range.bucket, row));
+    return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), listed, (row) => [range.bucket, row]) };
   });
 }
 

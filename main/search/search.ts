@@ -49,7 +49,7 @@ export interface SearchInit {
 }
 
 /** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
-const INDEX_DIR = 'search';
+export const INDEX_DIR = 'search';
 /** The index opens after this delay or at the first query, to keep startup fast. */
 const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */

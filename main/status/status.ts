@@ -43,6 +43,7 @@ export function statusFrom(source: StatusSource): Status {
   const repair = engine?.antiEntropy();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
+  const low = condition.lowDisks ?? [];
   const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom)];
   return {
     memberId: source.memberId,
@@ -72,7 +73,12 @@ export function statusFrom(source: StatusSource): Status {
     },
     transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
-    disk: { readOnly: counts.readOnly ?? null, corruptRecords: counts.corrupt, scrub: scrubFrom(engine) },
+    disk: {
+      readOnly: counts.readOnly ?? null,
+      corruptRecords: counts.corrupt,
+      scrub: scrubFrom(engine),
+      ...(low.length > 0 && { low }),
+    },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
     closing: closingFrom(source),

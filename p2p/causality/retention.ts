@@ -42,6 +42,8 @@ export interface Retention {
   readonly siblings: readonly CausalContext[];
   /** Local wall times (ms) at which this device lost contact with peers, newest first. */
   readonly parted: readonly number[];
+  /** Covers the versions that were emptied from the Trash. Only a merge base is kept among them. */
+  readonly forgotten?: CausalContext | undefined;
 }
 
 /** A version with a shorter gap cannot be a landmark. */
@@ -105,12 +107,13 @@ export function retained<Mark extends VersionMark>(
   retention: Retention,
   nowMs: number,
 ): readonly Mark[] {
-  const { versions, keptSince, siblings, parted } = retention;
+  const { versions, keptSince, siblings, parted, forgotten } = retention;
   const base =
     siblings.length === 0 ? undefined : marks.findLast(({ dot }) => siblings.every((seen) => covers(seen, dot)));
   if (versions === 0) return base === undefined ? [] : [base];
-  const required = new Set([...marks.slice(-versions), ...atDisconnections(marks, parted)]);
-  const unexpired = marks.filter(({ keptAt }) => keptAt >= keptSince);
+  const known = forgotten === undefined ? marks : marks.filter(({ dot }) => !covers(forgotten, dot));
+  const required = new Set([...known.slice(-versions), ...atDisconnections(known, parted)]);
+  const unexpired = known.filter(({ keptAt }) => keptAt >= keptSince);
   const kept = thinned(unexpired, (mark) => mark === base || required.has(mark), nowMs);
   return marks.filter((mark) => mark === base || kept.has(mark));
 }

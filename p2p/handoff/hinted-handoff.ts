@@ -135,7 +135,7 @@ export class HintedHandoff {
 
   #deliver(hint: ReadHint, settle: (isDelivered: boolean) => void): void {
     const { target, ref, object, readEpoch } = hint;
-    if (!this.#replica.reserve.fitsAt(target, object)) return settle(false);
+    if (!this.#replica.reserve.fitsAt(target, ref, object)) return settle(false);
     const message = {
       kind: 'replicate',
       bucket: ref.bucket,

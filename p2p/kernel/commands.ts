@@ -117,6 +117,17 @@ export type Command =
       readonly window: string;
       readonly unsaved: string | undefined;
     }
+  /**
+   * Names the versions that one emptying of the Trash covers. Until they are set to none, or the engine stops, this
+   * device neither adds them to a history nor lists them.
+   */
+  | {
+      readonly kind: 'set-forgotten';
+      readonly emptying: string;
+      readonly versions: readonly (RowName & { readonly context: CausalContext })[];
+    }
+  /** Removes the versions named by `set-forgotten` from this device's histories of these keys. */
+  | { readonly kind: 'forget'; readonly keys: readonly RowName[] }
   /** Runs anti-entropy now with every live peer, for all buckets or one. Has no timeout. */
   | { readonly kind: 'repair'; readonly bucket?: BucketName };
 
@@ -386,6 +397,9 @@ export type Outcome =
   | { readonly kind: 'departing' }
   | { readonly kind: 'removed'; readonly member: MemberId }
   | { readonly kind: 'renamed' }
+  | { readonly kind: 'forgotten-set' }
+  /** `behind` lists the keys whose local copy still lacks the deletion, and `failed` those that the disk refused. */
+  | { readonly kind: 'forgotten'; readonly behind: readonly RowName[]; readonly failed: readonly RowName[] }
   | Refusal
   | MemberRefusal;
 

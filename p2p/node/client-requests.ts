@@ -27,6 +27,8 @@ import { PlacementLookup } from '../reads/placement-lookup.ts';
 import { toReadOutcome } from '../reads/read-outcome.ts';
 import type { AntiEntropy } from '../repair/anti-entropy.ts';
 import { repairNow } from '../repair/repair-now.ts';
+import { forgetVersions } from '../replica/forget-versions.ts';
+import type { Replica } from '../replica/replica.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
@@ -45,6 +47,7 @@ export interface ClientParts {
   readonly gets: GetCoordinator;
   readonly puts: PutCoordinator;
   readonly router: PutRouter;
+  readonly replica: Replica;
   readonly replicaServer: ReplicaServer;
   readonly coverage: Coverage;
   readonly backups: KeyBackups;
@@ -158,6 +161,14 @@ export class ClientRequests {
             command.unsaved,
           ),
         });
+      case 'set-forgotten':
+        this.#parts.replica.forgotten.set(
+          command.emptying,
+          command.versions.map(({ bucket, key, context }) => ({ ref: this.#team.keyRef(bucket, key), context })),
+        );
+        return respond({ kind: 'forgotten-set' });
+      case 'forget':
+        return forgetVersions(this.#team, this.#parts.replica, command.keys, respond);
       case 'repair':
         return repairNow(this.#team, this.#parts.antiEntropy, command.bucket, respond);
       case 'leave':

@@ -260,6 +260,7 @@ export class Driver {
   condition(): {
     readonly quarantine: string | undefined;
     readonly warnings: readonly string[];
+    readonly lowDisks?: readonly string[];
     readonly lowPeerDisks?: readonly string[];
   } {
     const { core, diskReserve } = this.#node;
@@ -270,8 +271,15 @@ export class Driver {
     return {
       quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined,
       warnings: [...fencing.warnings, ...diskReserve.warnings()],
+      lowDisks: diskReserve.warnings(),
       lowPeerDisks: diskReserve.peerWarnings(),
     };
+  }
+
+  /** Whether the member refuses some of its teammates' writes for lack of disk space. */
+  isLowOnDisk(member: MemberId): boolean {
+    this.#node.core.kernel.now = this.#now();
+    return this.#node.diskReserve.levelOf(member) !== 'ample';
   }
 
   reaping(): CollectionSnapshot {

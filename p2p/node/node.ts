@@ -242,7 +242,7 @@ export class Node {
       isSettled: (member) => this.#gossip.liveness.isSettled(member),
     });
     const isLost = (ref: KeyRef): boolean => this.corruptionRepair.isLost(ref);
-    this.#histories = new HistoryReader(kernel, team, gets, isLost);
+    this.#histories = new HistoryReader(kernel, team, gets, isLost, replica.forgotten);
     const puts = new PutCoordinator(kernel, team, fencing, replica, {
       dotAllocator: this.#dotAllocator,
       confirmations: this.confirmations,
@@ -254,6 +254,7 @@ export class Node {
       gets,
       puts,
       router,
+      replica,
       replicaServer: this.#replicaServer,
       coverage: new Coverage(kernel, team, fencing, {
         copies: new CopiesReader(kernel, team, this.#replicaServer),

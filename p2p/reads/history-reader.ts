@@ -31,6 +31,7 @@ import type { Command, EarlierVersion, HistoryOutcome, Refusal } from '../kernel
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { isOneEnough } from '../quorum/quorum-size.ts';
+import type { ForgottenVersions } from '../replica/forgotten-versions.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { HISTORY_REPLY_BYTES } from '../wire/limits.ts';
@@ -74,13 +75,21 @@ export class HistoryReader {
   readonly #team: TeamState;
   readonly #gets: GetCoordinator;
   readonly #isLost: (ref: KeyRef) => boolean;
+  readonly #forgotten: ForgottenVersions;
 
   /** @param isLost Whether the local record is damaged and no peer can have a copy. */
-  constructor(kernel: Kernel, team: TeamState, gets: GetCoordinator, isLost: (ref: KeyRef) => boolean) {
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    gets: GetCoordinator,
+    isLost: (ref: KeyRef) => boolean,
+    forgotten: ForgottenVersions,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
     this.#gets = gets;
     this.#isLost = isLost;
+    this.#forgotten = forgotten;
   }
 
   history(
@@ -110,7 +119,8 @@ export class HistoryReader {
       }
       const members = this.#replicas(ref, reading);
       const withinMs = this.#leftMs(deadlineMs, timeoutMs / 2);
-      this.#query({ ref, members, seen: [], withinMs, isEnough: () => false }, (answers) => {
+      this.#query({ ref, members, seen: [], withinMs, isEnough: () => false }, (all) => {
+        const answers = without(all, this.#forgotten.of(ref, reading.object));
         // Includes this device if its store query failed.
         const silent = [this.#team.self, ...members].filter((member) => !answers.has(member));
         respond(present(this.#team, { ref, reading, answers, silent, withOlder: command.withOlder ?? false }));
@@ -297,6 +307,17 @@ interface Found {
   readonly answers: Answers;
   readonly silent: readonly MemberId[];
   readonly withOlder: boolean;
+}
+
+/** Removes the versions that peers still have because they have not received an emptying of the Trash. */
+function without(answers: Answers, forgotten: CausalContext | undefined): Answers {
+  if (forgotten === undefined) return answers;
+  const filtered = ({ versions, keptAt, isWhole }: Versions): Versions => {
+    const isKept = versions.map(({ dot }) => !covers(forgotten, dot));
+    const kept = <T>(all: readonly T[]): readonly T[] => all.filter((_, index) => isKept[index]);
+    return { versions: kept(versions), ...(keptAt && { keptAt: kept(keptAt) }), isWhole };
+  };
+  return new Map([...answers].map(([member, answer]) => [member, filtered(answer)]));
 }
 
 function present(team: TeamState, { ref, reading, answers, silent, withOlder }: Found): HistoryOutcome {

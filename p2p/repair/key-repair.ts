@@ -179,7 +179,7 @@ export class KeyRepair {
   }
 
   #push(peer: MemberId, { ref, object, readEpoch }: Given, done: (isDurable: boolean) => void): void {
-    if (!this.#replica.reserve.fitsAt(peer, object)) return done(false);
+    if (!this.#replica.reserve.fitsAt(peer, ref, object)) return done(false);
     const { bucket, key } = ref;
     requestWithRetry(
       this.#kernel,

@@ -4,7 +4,7 @@
  *     free space        level      stored for teammates
  *     256 MiB or more   ample      everything
  *     96 MiB or more    low        objects of up to 64 KiB, such as notes
- *     less              critical   deletions of keys that are here
+ *     less              critical   deletions of keys that are here, and the records with which the Trash is emptied
  *
  * A refusal is a failed commit, which no release counts as a copy. Peers are told the level, and leave out of repair and
  * handoff what would be refused. Writes made on this device are not limited here.
@@ -12,6 +12,7 @@
 import { RESERVE_BYTES } from '../bounds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
+import { PARTS_BUCKET, TRASH_BUCKET } from '../ports.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { decodeStored } from './object-summary.ts';
@@ -24,6 +25,16 @@ const FLOOR_BYTES = 96 * MIB;
 /** Free space must exceed a level's limit by this much before the level rises, so that it does not flap. */
 const HYSTERESIS_BYTES = 16 * MIB;
 const OBJECT_BYTES_MAX: Readonly<Record<SpaceLevel, number>> = { ample: Infinity, low: 64 * 1024, critical: 0 };
+/**
+ * The objects that emptying the Trash needs at every level: its markers, the notes on files, and the deletions of
+ * parts.
+ */
+const CLEANUP_BYTES_MAX: ReadonlyMap<string, number> = new Map([
+  [TRASH_BUCKET, Infinity],
+  [PARTS_BUCKET, 4 * 1024],
+]);
+/** Total size of such objects that is accepted until the level rises. */
+const CLEANUP_BUDGET_BYTES = 32 * MIB;
 const ANNOUNCE_EVERY_MS = 15_000;
 const ANNOUNCEMENT_VALID_MS = 3 * ANNOUNCE_EVERY_MS;
 const REFUSALS_MAX = 100_000;
@@ -37,6 +48,7 @@ export class DiskReserve {
   #freeBytes = Infinity;
   /** Bytes of admitted commits that the last measurement does not include. */
   #pendingBytes = 0;
+  #cleanupBytes = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
   readonly #peers = new Map<MemberId, { readonly level: SpaceLevel; readonly heardMs: number }>();
   /** Peers that acknowledged our free space level. Earlier releases ignore the announcement. */
@@ -56,6 +68,14 @@ export class DiskReserve {
   /** Whether an object of this size may be stored for a teammate. */
   admits(objectBytes: number): boolean {
     return objectBytes <= OBJECT_BYTES_MAX[this.level];
+  }
+
+  /** Whether a commit that `admits` refuses is needed to free space. If so, it is counted against a fixed budget. */
+  admitsCleanup(ref: KeyRef, sizes: readonly number[]): boolean {
+    const total = sizes.reduce((sum, size) => sum + size, this.#cleanupBytes);
+    if (total > CLEANUP_BUDGET_BYTES || sizes.some((size) => size > bytesMaxAt(this.level, ref))) return false;
+    this.#cleanupBytes = total;
+    return true;
   }
 
   /** Counts a commit against the free space until the returned function is called. */
@@ -86,9 +106,9 @@ export class DiskReserve {
   }
 
   /** Whether the peer would store this object, by its last announcement. */
-  fitsAt(peer: MemberId, object: Uint8Array): boolean {
+  fitsAt(peer: MemberId, ref: KeyRef, object: Uint8Array): boolean {
     return (
-      object.length <= OBJECT_BYTES_MAX[this.levelOf(peer)] ||
+      object.length <= bytesMaxAt(this.levelOf(peer), ref) ||
       decodeStored(object)?.siblings.every(({ value }) => value === undefined) === true
     );
   }
@@ -96,14 +116,16 @@ export class DiskReserve {
   /** Reads an object that is to be sent, unless the peer would refuse it. The index is asked first, so large values stay unread. */
   readFor(peer: MemberId, ref: KeyRef, done: (object: Uint8Array | undefined) => void): void {
     const read = (): void =>
-      this.#kernel.read(ref, (object) => done(object !== undefined && this.fitsAt(peer, object) ? object : undefined));
+      this.#kernel.read(ref, (object) =>
+        done(object !== undefined && this.fitsAt(peer, ref, object) ? object : undefined),
+      );
     const level = this.levelOf(peer);
     if (level === 'ample') return read();
     this.#kernel.query(
       { kind: 'list', bucket: ref.bucket, prefix: ref.key, after: undefined, limit: 1, conflictsOnly: false },
       (answer) => {
         const [entry] = answer?.kind === 'list' ? answer.entries : [];
-        if (entry?.key === ref.key && entry.size > OBJECT_BYTES_MAX[level]) done(undefined);
+        if (entry?.key === ref.key && entry.size > bytesMaxAt(level, ref)) done(undefined);
         else read();
       },
     );
@@ -166,6 +188,7 @@ export class DiskReserve {
     this.#announce();
     if (!rises) return;
     this.#refusals.clear();
+    this.#cleanupBytes = 0;
     this.#kernel.after(0, () => this.onSpace());
   }
 
@@ -181,6 +204,10 @@ export class DiskReserve {
     });
     this.#kernel.after(this.#kernel.config.requestTimeoutMs, () => this.#kernel.forget(id));
   }
+}
+
+function bytesMaxAt(level: SpaceLevel, { bucket }: KeyRef): number {
+  return Math.max(OBJECT_BYTES_MAX[level], CLEANUP_BYTES_MAX.get(bucket) ?? 0);
 }
 
 function levelAt(freeBytes: number): SpaceLevel {

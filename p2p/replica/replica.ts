@@ -20,6 +20,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { DiskReserve } from './disk-reserve.ts';
+import { ForgottenVersions } from './forgotten-versions.ts';
 import { decodeStored, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
 import { originOf, type WriteOrigin } from '../write-id.ts';
 
@@ -115,6 +116,7 @@ export interface ReplicaEvents {
 
 export class Replica {
   readonly reserve: DiskReserve;
+  readonly forgotten = new ForgottenVersions();
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
@@ -310,15 +312,16 @@ export class Replica {
     });
   }
 
-  /** The reserve does not apply to replacing a damaged record, or to deleting a stored key, which frees space. */
+  /** The reserve does not apply to replacing a damaged record, or to the writes that free space. */
   #hasSpace(
-    { keepsReserve = false }: Mutate,
+    { ref, keepsReserve = false }: Mutate,
     { object, earlier = [] }: Change,
     sizes: readonly number[],
     record: { readonly isStored: boolean; readonly isDamaged: boolean },
   ): boolean {
     if (!keepsReserve || record.isDamaged || sizes.every((size) => this.reserve.admits(size))) return true;
-    return record.isStored && liveSiblings(object).length === 0 && earlier.length === 0;
+    if (record.isStored && liveSiblings(object).length === 0 && earlier.length === 0) return true;
+    return this.reserve.admitsCleanup(ref, sizes);
   }
 
   #noteArrival(ref: KeyRef, stored: Uint8Array | undefined, { object, earlier, isAfterMissed = false }: Change): void {
@@ -435,6 +438,7 @@ export class Replica {
         keptSince: earliestMs - historyDays * DAY_MS,
         siblings: isConflict ? after.siblings.map(({ seen }) => seen) : [],
         parted: this.#team.partings.times,
+        forgotten: this.forgotten.of(ref, after),
       },
     };
   }

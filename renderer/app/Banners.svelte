@@ -72,6 +72,12 @@
   }
 </script>
 
+{#snippet openSpace()}
+  {#if !app.isPhone}
+    <Button data-testid="show-space" onclick={() => app.router.go({ screen: 'space' })}>{t('freeSpace')}</Button>
+  {/if}
+{/snippet}
+
 {#if app.connection !== 'open'}
   <Banner tone="danger" testid="engine-lost">
     <strong>{app.connectionLostText}</strong>
@@ -91,7 +97,9 @@
   </Banner>
 {/if}
 {#if app.status?.disk.readOnly}
-  <Banner tone="danger" testid="read-only">{t('readOnly', { reason: app.status.disk.readOnly })}</Banner>
+  <Banner tone="danger" testid="read-only" actions={openSpace}>
+    {t('readOnly', { reason: app.status.disk.readOnly })}
+  </Banner>
 {/if}
 {#if app.status?.quarantine}
   <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
@@ -155,7 +163,8 @@
   </Banner>
 {/if}
 {#each warnings as warning, index (index)}
-  <Banner tone="warn" testid="warning">{warning}</Banner>
+  {@const isAboutSpace = app.status?.disk.low?.includes(app.status.warnings[index] ?? '')}
+  <Banner tone="warn" testid="warning" {...isAboutSpace && { actions: openSpace }}>{warning}</Banner>
 {/each}
 {#if newer !== null && newer.release !== dismissedRelease && !app.isPhone}
   <Banner tone="info" testid="newer-release">

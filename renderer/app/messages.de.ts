@@ -13,6 +13,7 @@ export default {
     readOnly: 'Dieses Gerät kann zurzeit nicht speichern: { $reason }',
     isolated: 'Kein anderes Gerät ist erreichbar.',
     isolatedHint: 'Was Sie schreiben, bleibt hier und wird gesendet, sobald eines erreichbar ist.',
+    freeSpace: 'Platz schaffen',
     findOutWhy: 'Ursache finden',
     dismiss: 'Ausblenden',
     everywhereOffer: 'Alles auf jedem Gerät aufbewahren? { $size }',

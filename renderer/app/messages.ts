@@ -10,6 +10,7 @@ export const t = translator('app', {
   readOnly: 'This device takes no writes now: { $reason }',
   isolated: 'No other device is reached.',
   isolatedHint: 'What you write is kept here, and goes out as soon as one is.',
+  freeSpace: 'Free up space',
   findOutWhy: 'Find out why',
   dismiss: 'Put this away',
   everywhereOffer: 'Keep everything on every device? { $size }',

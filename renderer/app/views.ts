@@ -62,6 +62,7 @@ export const VIEWS: Views = {
     ({ bucket }) => ({ bucket }),
   ),
   settings: { ...view(() => import('../features/settings/SettingsView.svelte')), icon: Settings },
+  space: view(() => import('../features/settings/SpaceView.svelte')),
   advanced: view(() => import('../features/settings/AdvancedView.svelte')),
   ring: view(
     () => import('../features/diagnostics/RingView.svelte'),

@@ -31,6 +31,7 @@ export const t = translator('client', {
   CHANGED_MEANWHILE: 'It has been changed or moved since.',
   INVITE_USED: 'This invitation was used already. Ask for a new one.',
   INVITER_UNREACHABLE: 'The inviting device is not reachable. It has to be on, and in the same network.',
+  NEEDS_UPDATE: 'Update Ringleaf on all devices first.',
   MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',
   CANNOT_LISTEN: 'Ringleaf cannot accept connections at this address.',
   KEYCHAIN_UNAVAILABLE: 'The keychain is not available.',

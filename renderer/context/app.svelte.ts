@@ -307,6 +307,7 @@ export class App {
         this.#scheduleStatusRefresh();
         return;
       case 'job':
+      case 'trash':
       case 'door':
       case 'activity':
       case 'phones':

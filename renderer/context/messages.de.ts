@@ -11,6 +11,7 @@ export default {
     trashScreen: 'Papierkorb',
     folderScreen: 'Wie dieser Ordner aufbewahrt wird',
     settingsScreen: 'Einstellungen',
+    spaceScreen: 'Speicherplatz',
     advancedScreen: 'Erweiterte Einstellungen',
     ringScreen: 'Wo Kopien liegen',
 

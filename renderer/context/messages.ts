@@ -9,6 +9,7 @@ export const t = translator('context', {
   trashScreen: 'Trash',
   folderScreen: 'How this folder is kept',
   settingsScreen: 'Settings',
+  spaceScreen: 'Disk space',
   advancedScreen: 'Advanced settings',
   ringScreen: 'Where copies are',
 

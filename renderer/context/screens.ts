@@ -44,6 +44,7 @@ export const SCREENS = {
   trash: { address: 'trash', takes: 'bucket?', label: () => t('trashScreen'), letter: 'd', menu: 'trash' },
   folder: { address: 'settings', takes: 'bucket', label: () => t('folderScreen'), letter: null, menu: 'settings' },
   settings: { address: 'settings', takes: 'nothing', label: () => t('settingsScreen'), letter: 's', menu: 'settings' },
+  space: { address: 'space', takes: 'nothing', label: () => t('spaceScreen'), letter: null, menu: 'settings' },
   advanced: { address: 'advanced', takes: 'nothing', label: () => t('advancedScreen'), letter: 'v', menu: 'settings' },
   ring: { address: 'ring', takes: 'key?', label: () => t('ringScreen'), letter: 'r', menu: 'settings' },
 } as const satisfies Readonly<Record<string, ScreenEntry<string>>>;

@@ -130,6 +130,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/names.test.ts',
       'test/e2e/neighbours.test.ts',
       'test/e2e/note-page.test.ts',
+      'test/e2e/space.test.ts',
       'test/e2e/pages.test.ts',
       'test/e2e/screens.test.ts',
       'test/e2e/states.test.ts',

@@ -15,7 +15,7 @@ import type { KeyName } from '../../contract/index.ts';
 import type { StoredPart } from '../../formats/manifest.ts';
 import { decodeHead, decodeKeyCopy, headLength, type KeyCopy, type KeyHead } from './key-copy.ts';
 
-const DIR = 'local';
+export const LOCAL_DIR = 'local';
 /** Releases up to 8983cfe2 cached parts here. */
 const EARLIER_DIR = 'opened';
 export const UPLOAD_MARK = 'upload';
@@ -55,13 +55,13 @@ export class CopyFolder {
   constructor(dataDir: string, team: string) {
     this.#dataDir = dataDir;
     this.#team = team;
-    this.#dir = join(dataDir, DIR, team);
+    this.#dir = join(dataDir, LOCAL_DIR, team);
   }
 
   /** Deletes the copies of former teams and the cache of earlier releases. */
   async removeObsolete(): Promise<void> {
-    const teams = await readdir(join(this.#dataDir, DIR)).catch(() => []);
-    const paths = teams.filter((team) => team !== this.#team).map((team) => join(DIR, team));
+    const teams = await readdir(join(this.#dataDir, LOCAL_DIR)).catch(() => []);
+    const paths = teams.filter((team) => team !== this.#team).map((team) => join(LOCAL_DIR, team));
     for (const path of [...paths, join(EARLIER_DIR, this.#team)])
       await rm(join(this.#dataDir, path), { recursive: true, force: true }).catch(() => undefined);
   }

@@ -12,6 +12,13 @@ export default {
     cannotListenForPhones: 'Unter { $host } können keine Verbindungen angenommen werden: { $why }',
     phoneRemoved: 'Dieses Handy hat keinen Zugang mehr.',
     notOnPhones: 'Das geht auf einem Handy nicht. Erledigen Sie es am Computer.',
+    notInTrash: 'Das liegt nicht im Papierkorb.',
+    trashChanged: 'Der Inhalt des Papierkorbs hat sich inzwischen geändert. Es wurde nichts geleert.',
+    trashNeedsUpdate: `{ $count ->
+    [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [one] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
+   *[other] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
+  }`,
     notAnArchive: '{ $folder } ist kein Ordner mit archivierten Einträgen.',
     archiveInUse: 'Diese Einträge werden bereits gelesen.',
     archiveEmpty: 'In { $folder } gibt es keine Einträge.',

@@ -14,6 +14,13 @@ export const t = translator('memberErrors', {
   cannotListenForPhones: 'Nothing can listen at { $host }: { $why }',
   phoneRemoved: 'This phone is no longer let in.',
   notOnPhones: 'This cannot be done on a phone. Do it on the computer.',
+  notInTrash: 'This is not in the Trash.',
+  trashChanged: 'The contents of the Trash have changed meanwhile. Nothing was emptied.',
+  trashNeedsUpdate: `{ $count ->
+    [0] The Trash cannot be emptied while a device with an older Ringleaf is joining.
+    [one] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let that device be online once.
+   *[other] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let those devices be online once.
+  }`,
   notAnArchive: '{ $folder } is no folder of records that were set aside.',
   archiveInUse: 'These records are being read already.',
   archiveEmpty: 'There are no records in { $folder }.',

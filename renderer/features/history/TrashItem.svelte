@@ -1,12 +1,14 @@
 <script lang="ts">
-  import { History, RotateCcw } from '@lucide/svelte';
+  import { History, RotateCcw, Trash2 } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
+  import { t as tSpace } from '../space/messages.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -17,8 +19,9 @@
     /** True if the list contains several folders. */
     showsFolder: boolean;
     onLook: () => void;
+    onEmpty: () => void;
   }
-  let { row, trash, isSelected, showsFolder, onLook }: Props = $props();
+  let { row, trash, isSelected, showsFolder, onLook, onEmpty }: Props = $props();
   const app = getApp();
   const refusal = $derived(trash.refusalOf(row));
   const writer = $derived(app.writerOf(row.writtenBy));
@@ -53,13 +56,16 @@
   >
     <RotateCcw aria-hidden="true" /><Message parts={t.rich('rowUndelete', { name: visible(row.key) })} {hidden} />
   </Button>
+  <IconButton label={tSpace('deleteItem', { name: visible(row.key) })} data-testid="trash-for-good" onclick={onEmpty}>
+    <Trash2 />
+  </IconButton>
   {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}
 </div>
 
 <style>
   .row {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto auto;
+    grid-template-columns: auto minmax(0, 1fr) auto auto auto;
     gap: var(--space-1) var(--space-3);
     align-items: center;
     padding: var(--space-3) var(--space-5);

@@ -10,8 +10,9 @@
     trash: TeamTrash;
     showsFolder: boolean;
     onLook: (row: DeletedRow) => void;
+    onEmpty: (row: DeletedRow) => void;
   }
-  let { trash, showsFolder, onLook }: Props = $props();
+  let { trash, showsFolder, onLook, onEmpty }: Props = $props();
 
   const NEAR_END_PX = 400;
   let list = $state<Virtualizer<DeletedRow>>();
@@ -39,7 +40,14 @@
     onscroll={loadNearEnd}
   >
     {#snippet children(row: DeletedRow, index: number)}
-      <TrashItem {row} {trash} isSelected={index === trash.selected} {showsFolder} onLook={() => onLook(row)} />
+      <TrashItem
+        {row}
+        {trash}
+        isSelected={index === trash.selected}
+        {showsFolder}
+        onLook={() => onLook(row)}
+        onEmpty={() => onEmpty(row)}
+      />
     {/snippet}
   </Virtualizer>
   {#if trash.hasMore}

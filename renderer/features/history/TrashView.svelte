@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** The Trash screen. It lists deleted records and undeletes those whose value is still in the history. */
+  /** The Trash screen. It lists deleted records, and undeletes them or deletes them for good. */
   import { ArrowLeft, Trash2, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
+  import type { TrashScope } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
@@ -10,6 +11,9 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Route } from '../../context/screens.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
+  import EmptyingBanner from '../space/EmptyingBanner.svelte';
+  import EmptyTrashDialog from '../space/EmptyTrashDialog.svelte';
+  import { t as tSpace } from '../space/messages.ts';
   import { TeamTrash, type DeletedRow } from './team-trash.svelte.ts';
   import { historyPorts } from './ports.ts';
   import HistoryDrawer from './HistoryDrawer.svelte';
@@ -29,6 +33,10 @@
   onDestroy(() => trash.close());
   /** The row whose history drawer is open. */
   let looking = $state.raw<DeletedRow | null>(null);
+  /** The part of the Trash that the confirmation dialog is about. */
+  let emptying = $state.raw<TrashScope | null>(null);
+  const emptyRow = (row: DeletedRow): void => void (emptying = { bucket: row.bucket, key: row.key });
+  const emptyShown = (): void => void (emptying = bucket === undefined ? {} : { bucket });
   const back = $derived<Route>(bucket === undefined ? { screen: 'keys' } : { screen: 'keys', bucket });
 
   function onkeydown(event: KeyboardEvent): void {
@@ -66,11 +74,20 @@
         can: () => chosen !== undefined,
         run: () => (looking = chosen ?? null),
       },
+      {
+        id: 'delete-for-good',
+        label: tSpace('deleteSelected'),
+        detail: t('trash'),
+        can: () => chosen !== undefined,
+        run: () => chosen !== undefined && emptyRow(chosen),
+      },
+      { id: 'empty-trash', label: tSpace('emptyTrash'), detail: t('trash'), can: () => canEmpty, run: emptyShown },
     ]),
   );
 
   const folders = $derived([...new Set([...app.allBuckets, ...(bucket === undefined ? [] : [bucket])])]);
   const count = $derived(trash.rows.length);
+  const canEmpty = $derived(count > 0 || trash.hasMore);
 </script>
 
 <svelte:window {onkeydown} />
@@ -112,9 +129,11 @@
             />{/snippet}{#snippet open()}<Kbd keys={['Enter']} />{/snippet}
         </Message>
       </p>{/if}
+    <Button disabled={!canEmpty} data-testid="empty-trash" onclick={emptyShown}>{tSpace('emptyTrash')}</Button>
   </header>
+  <EmptyingBanner />
   {#if count > 0}
-    <TrashRows {trash} showsFolder={bucket === undefined} onLook={(row) => (looking = row)} />
+    <TrashRows {trash} showsFolder={bucket === undefined} onLook={(row) => (looking = row)} onEmpty={emptyRow} />
   {:else if trash.loading || trash.error !== null}
     <Unanswered
       waiting={trash.seen === 0 ? t('loadingTrash') : t('scanning', { count: trash.seen })}
@@ -143,6 +162,7 @@
   {/if}
 </div>
 
+{#if emptying !== null}<EmptyTrashDialog scope={emptying} onClose={() => (emptying = null)} />{/if}
 {#if looking !== null}
   <HistoryDrawer bucket={looking.bucket} entryKey={looking.key} onClose={() => (looking = null)} />
 {/if}
@@ -155,6 +175,7 @@
   }
   header {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: var(--space-4);
     padding: var(--space-5) var(--space-5) var(--space-4);
@@ -174,7 +195,7 @@
   }
   .words {
     display: grid;
-    flex: 1;
+    flex: 1 1 12rem;
     gap: var(--space-1);
     min-width: 0;
   }

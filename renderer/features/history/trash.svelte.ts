@@ -136,13 +136,15 @@ export class Trash {
 
   /** Updates the row of a changed key. A key sorts first among all keys that have it as a prefix. */
   async #onEvent(event: ApiEvent): Promise<void> {
+    if (event.type === 'trash') return this.reload();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     const { key } = event;
     const load = this.#load;
-    const row = (await this.#page(key, 1).catch(() => null))?.keys[0];
-    if (row === undefined || load !== this.#load) return;
+    const page = await this.#page(key, 1).catch(() => null);
+    if (page === null || load !== this.#load) return;
+    const [row] = page.keys;
     const isBeyond = this.next !== undefined && key > this.next;
-    if (row.key !== key || !isDeleted(row)) this.rows = withoutKey(this.rows, key);
+    if (row?.key !== key || !isDeleted(row)) this.rows = withoutKey(this.rows, key);
     else if (!isBeyond) this.rows = withRow(this.rows, row);
   }
 }

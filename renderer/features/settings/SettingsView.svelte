@@ -1,7 +1,8 @@
 <script lang="ts">
   /** Everyday settings. Technical ones are behind the link at the end. */
-  import { ChevronRight, Wrench } from '@lucide/svelte';
+  import { ChevronRight, HardDrive, Wrench } from '@lucide/svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import { SCREENS } from '../../context/screens.ts';
   import DesktopSection from './DesktopSection.svelte';
   import NamesSection from './NamesSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
@@ -13,6 +14,11 @@
   <NamesSection />
   <AppearanceSection />
   <DesktopSection />
+  <a class="door" href={hrefOf({ screen: 'space' })} data-testid="open-space">
+    <HardDrive size={18} aria-hidden="true" />
+    <span><strong>{SCREENS.space.label()}</strong><span class="text">{t('spaceHint')}</span></span>
+    <ChevronRight size={16} aria-hidden="true" />
+  </a>
   <a class="door" href={hrefOf({ screen: 'advanced' })} data-testid="open-advanced">
     <Wrench size={18} aria-hidden="true" />
     <span>

@@ -5,6 +5,7 @@ export default {
   settings: {
     settings: 'Einstellungen',
     advanced: 'Erweitert',
+    spaceHint: 'Sehen, was den Platz belegt, und den Papierkorb leeren.',
     advancedHint: 'Kopien, Ordner, Adressen und der Schlüssel dieses Geräts. Für die tägliche Arbeit nicht nötig.',
 
     theme: 'Design',

@@ -3,6 +3,7 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('settings', {
   settings: 'Settings',
   advanced: 'Advanced',
+  spaceHint: 'See what takes the space, and empty the trash.',
   advancedHint: 'Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.',
 
   theme: 'Theme',

@@ -146,9 +146,7 @@ test('the reference has every start option, command and finding', () => {
     [],
   );
   const commands = /const COMMANDS[^{]+\{([^}]+)\}/.exec(read('main/cli/index.ts'))?.[1] ?? '';
-  const names = [...commands.matchAll(/\b(\w+)(?=:|,)/g)]
-    .map(([, name = '']) => name)
-    .filter((name) => !['deleteAll', 'exportAll', 'importAll'].includes(name));
+  const names = [...commands.matchAll(/([\w-]+)'?:/g)].map(([, name = '']) => name);
   assert.ok(names.length > 15);
   assert.deepEqual(
     names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),

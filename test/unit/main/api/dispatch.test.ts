@@ -39,7 +39,11 @@ function fakeMember(answer: (command: Command) => Outcome) {
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    session: { local: { onChange: () => () => undefined }, jobs: { onChange: () => () => undefined } },
+    session: {
+      local: { onChange: () => () => undefined },
+      emptyings: { onChange: () => () => undefined },
+      jobs: { onChange: () => () => undefined },
+    },
   } as unknown as Backend;
   return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity };
 }

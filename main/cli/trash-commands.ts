@@ -1,0 +1,89 @@
+/** The commands that show and empty the Trash, and show what takes the space. */
+import type { Emptying, Result, SpaceReport, TrashAmount, TrashContents } from '../contract/index.ts';
+import { CliError, type ExitCode } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { at } from './member-client.ts';
+import { saysYes } from './neighbour-commands.ts';
+import { show, showName, table } from './table.ts';
+
+export async function trash(call: Invocation): Promise<ExitCode> {
+  const contents = await contentsOf(call);
+  const { emptying } = (await call.client.json({ path: at('trash', 'emptying') })) as Result<'emptying'>;
+  call.out(call.json ? `${JSON.stringify({ ...contents, emptying })}\n` : `${amount(contents)}\n${progress(emptying)}`);
+  return 0;
+}
+
+export async function emptyTrash(call: Invocation): Promise<ExitCode> {
+  const ifUnchanged = call.given.includes('yes') ? undefined : await confirmed(call);
+  const query = { ...scopeOf(call), ifUnchanged };
+  const result = (await call.client.json({ method: 'DELETE', path: at('trash'), query })) as Result<'emptyTrash'>;
+  call.out(
+    call.json ? `${JSON.stringify(result)}\n` : `emptied ${amount(result.emptied)}\n${progress(result.emptying)}`,
+  );
+  return 0;
+}
+
+export async function space(call: Invocation): Promise<ExitCode> {
+  const report = (await call.client.json({ path: at('space') })) as SpaceReport;
+  if (report.maybeStale === true) call.warn('offline devices may hold files that are not counted');
+  if (call.json) {
+    call.out(`${JSON.stringify(report)}\n`);
+    return 0;
+  }
+  const { records, fileParts, localCopies, searchIndex, archives, free } = report.device;
+  const device = [
+    ['records', size(records)],
+    ['file parts', size(fileParts)],
+    ['local copies', size(localCopies)],
+    ['search index', size(searchIndex)],
+    ['archives', size(archives)],
+    ['free', free === null ? null : size(free)],
+  ];
+  const folders = report.folders.map((one) => [
+    showName(one.bucket),
+    ...[one.current, one.earlier, one.trash].map(size),
+  ]);
+  const largest = report.largest.map(({ bucket, key, bytes }) => [showName(bucket), showName(key), size(bytes)]);
+  const tables = [
+    table(['THIS DEVICE', 'SIZE'], device),
+    table(['BUCKET', 'CURRENT', 'EARLIER', 'TRASH'], folders),
+    table(['BUCKET', 'LARGEST FILES', 'SIZE'], largest),
+  ];
+  call.out(tables.join('\n'));
+  return 0;
+}
+
+/** @returns The token of the contents that the user agreed to. @throws CliError (exit 1) without that agreement. */
+async function confirmed(call: Invocation): Promise<string> {
+  const contents = await contentsOf(call);
+  if (contents.items === 0) return contents.token;
+  const warning = `this deletes ${amount(contents)} on every device, and cannot be undone`;
+  if (!process.stdin.isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
+  call.warn(warning);
+  if (!(await saysYes('Empty the Trash? [y/N] '))) throw new CliError(1, 'nothing was emptied');
+  return contents.token;
+}
+
+async function contentsOf(call: Invocation): Promise<TrashContents> {
+  return (await call.client.json({ path: at('trash'), query: scopeOf(call) })) as TrashContents;
+}
+
+function scopeOf({ words: [bucket, key] }: Invocation): Readonly<Record<string, string | undefined>> {
+  return { bucket, key };
+}
+
+function progress(emptying: Emptying | null): string {
+  if (emptying === null) return '';
+  const names = emptying.waitingFor.map(({ member, name }) => show(name || member)).join(', ');
+  return `being freed: ${amount(emptying)}${names === '' ? '' : `; waiting for ${names}`}\n`;
+}
+
+function amount({ items, bytes }: TrashAmount): string {
+  return `${items} ${items === 1 ? 'item' : 'items'} (${size(bytes)})`;
+}
+
+function size(bytes: number): string {
+  if (bytes < 1_000) return `${bytes} B`;
+  const [unit, factor] = bytes < 1e6 ? ['KB', 1e3] : bytes < 1e9 ? ['MB', 1e6] : ['GB', 1e9];
+  return `${(bytes / factor).toFixed(1)} ${unit}`;
+}

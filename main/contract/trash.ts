@@ -1,0 +1,83 @@
+/** Emptying the Trash, and the report on what takes the space. */
+import type { KeyName } from './records.ts';
+
+export interface TrashCalls {
+  /** Counts what `emptyTrash` would remove. */
+  trashContents: (params: TrashScope) => TrashContents;
+  /**
+   * Removes deleted records and their versions for good. Returns once this device has stored the request; `emptying`
+   * reports the progress.
+   */
+  emptyTrash: (
+    params: TrashScope & {
+      /** The `token` of `trashContents`. The call fails with `CHANGED_MEANWHILE` if the contents differ. */
+      readonly ifUnchanged?: string;
+    },
+  ) => { readonly emptied: TrashAmount; readonly emptying: Emptying | null };
+  /** `null` if no emptying is in progress. */
+  emptying: (params: Record<string, never>) => { readonly emptying: Emptying | null };
+  /** Measures this device's data folder and the team's files. Lists every key, so it may take a while. */
+  space: (params: Record<string, never>) => SpaceReport;
+}
+
+/** The whole Trash, one bucket's, or with `key` one item. */
+export interface TrashScope {
+  readonly bucket?: string;
+  readonly key?: string;
+}
+
+export interface TrashAmount {
+  readonly items: number;
+  /** The size of one copy of all versions. Parts that versions share count once. */
+  readonly bytes: number;
+}
+
+export interface TrashContents extends TrashAmount {
+  /** Changes whenever an item enters or leaves this part of the Trash. */
+  readonly token: string;
+}
+
+export interface NamedMember {
+  readonly member: string;
+  readonly name: string;
+}
+
+/** All emptyings whose space is not free yet. */
+export interface Emptying extends TrashAmount {
+  /** The devices that have not confirmed. Empty once all have, while the parts of files are being deleted. */
+  readonly waitingFor: readonly NamedMember[];
+}
+
+export interface SpaceReport {
+  readonly device: DeviceSpace;
+  /** Largest first. Buckets without files and with an empty Trash are omitted. */
+  readonly folders: readonly FolderSpace[];
+  /** The 20 current files that are largest, largest first. */
+  readonly largest: readonly (KeyName & { readonly bytes: number })[];
+  /** Offline devices may hold keys or versions that are not counted. */
+  readonly maybeStale?: true;
+}
+
+/** Bytes on this device's disk. */
+export interface DeviceSpace {
+  /** The database: notes, records, their versions and indexes. */
+  readonly records: number;
+  /** This device's share of the team's files. */
+  readonly fileParts: number;
+  /** Copies of the files that were opened or are kept on this device. */
+  readonly localCopies: number;
+  readonly searchIndex: number;
+  /** Stores that were set aside. */
+  readonly archives: number;
+  /** `null` if the system does not report it. */
+  readonly free: number | null;
+}
+
+/** The size of one copy, in bytes. A part that several versions use counts once, in the first of these that applies. */
+export interface FolderSpace {
+  readonly bucket: string;
+  readonly current: number;
+  readonly earlier: number;
+  readonly trash: number;
+  readonly trashItems: number;
+}

@@ -1,0 +1,83 @@
+/** Calls that empty the Trash and report what takes the space. */
+import * as v from 'valibot';
+import { isInternalBucket, type StoreCounts } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { TrashScope } from '../contract/index.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { bucket, key, noParams, optional } from '../formats/schemas.ts';
+import { t } from '../shared/messages/errors.ts';
+import { nameList } from '../shared/phrases.ts';
+import type { TeamLevel } from '../team/level.ts';
+import { deviceSpace } from './device-space.ts';
+import type { Emptyings } from './emptyings.ts';
+import { contentsOf, markersOf } from './markers.ts';
+import { teamSpace } from './team-space.ts';
+import { trashItems, type TrashItem } from './trash-items.ts';
+
+export interface TrashHost extends EngineHost {
+  readonly dataDir: string;
+  counts(): StoreCounts;
+  readonly session: { readonly emptyings: Emptyings; readonly level: Pick<TeamLevel, 'reach' | 'behind'> };
+}
+
+const scope = {
+  bucket: optional(
+    v.pipe(
+      bucket,
+      v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+    ),
+  ),
+  key: optional(key),
+};
+
+export const TRASH_CALLS = defineCalls<TrashHost>()({
+  trashContents: {
+    params: v.strictObject(scope),
+    http: { method: 'GET', path: '/v1/trash', query: { bucket: 'text', key: 'text' } },
+    handle: async (host, params) => contentsOf(await itemsIn(host, params)),
+  },
+  emptyTrash: {
+    params: v.strictObject({ ...scope, ifUnchanged: optional(v.string()) }),
+    http: { method: 'DELETE', path: '/v1/trash', query: { bucket: 'text', key: 'text', ifUnchanged: 'text' } },
+    async handle(host, { ifUnchanged, ...params }) {
+      await requireLevel(host);
+      const items = await itemsIn(host, params);
+      const { token, ...emptied } = contentsOf(items);
+      if (ifUnchanged !== undefined && ifUnchanged !== token)
+        throw new ApiError('CHANGED_MEANWHILE', t.phrase('trashChanged'));
+      if (params.key !== undefined && items.length === 0) throw new ApiError('NOT_FOUND', t.phrase('notInTrash'));
+      const { emptyings } = host.session;
+      if (items.length > 0) await emptyings.start(markersOf(items));
+      return { emptied, emptying: emptyings.progress() };
+    },
+  },
+  emptying: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/trash/emptying' },
+    handle: (host) => ({ emptying: host.session.emptyings.progress() }),
+  },
+  space: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/space' },
+    async handle(host) {
+      const team = await teamSpace(engineOf(host), await host.session.emptyings.isEmptied());
+      return { device: await deviceSpace(host.dataDir, host.counts()), ...team };
+    },
+  },
+});
+
+async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
+  if (params.key !== undefined && params.bucket === undefined)
+    throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
+  return trashItems(engineOf(host), await host.session.emptyings.isEmptied(), params);
+}
+
+/** Older releases would keep the versions, and never confirm. */
+async function requireLevel(host: TrashHost): Promise<void> {
+  const { level } = host.session;
+  if (await level.reach()) return;
+  const behind = level.behind();
+  const names = nameList(behind.map((member) => engineOf(host).nameOf(member) || member));
+  const message = t.phrase('trashNeedsUpdate', { names, count: behind.length });
+  throw new ApiError('NEEDS_UPDATE', message, { behind });
+}

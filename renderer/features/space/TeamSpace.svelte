@@ -1,0 +1,126 @@
+<script lang="ts">
+  /** The team's files by folder, and the largest ones. */
+  import type { SpaceReport } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { formatSize } from '../../ui/size.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    report: SpaceReport;
+    onEmpty: () => void;
+  }
+  let { report, onEmpty }: Props = $props();
+
+  const id = $props.id();
+  const items = $derived(report.folders.reduce((sum, { trashItems }) => sum + trashItems, 0));
+  const bytes = $derived(report.folders.reduce((sum, { trash }) => sum + trash, 0));
+</script>
+
+<section aria-labelledby="{id}-folders" data-testid="team-space">
+  <h2 id="{id}-folders">{t('teamFiles')}</h2>
+  <p class="hint">{t('teamFilesHint')}</p>
+  {#if report.maybeStale}<p class="stale">{t('maybeStale')}</p>{/if}
+  {#if report.folders.length === 0}
+    <p>{t('noFiles')}</p>
+  {:else}
+    <table aria-labelledby="{id}-folders">
+      <thead>
+        <tr>
+          <th scope="col">{t('folder')}</th>
+          <th scope="col">{t('current')}</th>
+          <th scope="col">{t('earlier')}</th>
+          <th scope="col">{t('inTrash')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each report.folders as { bucket, current, earlier, trash, trashItems } (bucket)}
+          <tr data-testid="space-folder">
+            <th scope="row"><a href={hrefOf({ screen: 'keys', bucket })}>{visible(bucket)}</a></th>
+            <td>{formatSize(current)}</td>
+            <td>{formatSize(earlier)}</td>
+            <td>
+              {#if trashItems === 0}{formatSize(trash)}{:else}<a href={hrefOf({ screen: 'trash', bucket })}>
+                  {formatSize(trash)}
+                </a>{/if}
+            </td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+  <div class="trash">
+    <p data-testid="space-trash">{t('trashTotal', { count: items, size: formatSize(bytes) })}</p>
+    <Button disabled={items === 0} data-testid="empty-trash" onclick={onEmpty}>{t('emptyTrash')}</Button>
+  </div>
+</section>
+
+{#if report.largest.length > 0}
+  <section aria-labelledby="{id}-largest">
+    <h2 id="{id}-largest">{t('largest')}</h2>
+    <table aria-labelledby="{id}-largest">
+      <thead>
+        <tr><th scope="col">{t('file')}</th><th scope="col">{t('size')}</th></tr>
+      </thead>
+      <tbody>
+        {#each report.largest as { bucket, key, bytes: size } (`${bucket}\0${key}`)}
+          <tr data-testid="space-file">
+            <th scope="row">
+              <a href={hrefOf({ screen: 'keys', bucket, key })}>{visible(key)}</a>
+              <span class="hint">{visible(bucket)}</span>
+            </th>
+            <td>{formatSize(size)}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+  .hint,
+  thead {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .stale {
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: var(--space-2) 0 var(--space-2) var(--space-3);
+    border-bottom: 1px solid var(--line);
+    font-weight: 400;
+    text-align: end;
+  }
+  th:first-child {
+    padding-inline-start: 0;
+    overflow-wrap: anywhere;
+    text-align: start;
+  }
+  th .hint {
+    display: block;
+  }
+  td {
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .trash {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+  }
+</style>

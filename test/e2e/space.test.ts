@@ -1,0 +1,53 @@
+/** Tests the page on disk space, and emptying the Trash in the window. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { test } from 'node:test';
+import { samePlace, soon } from '../cluster/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { writeInTurn } from './apart.ts';
+import { assertUsable, close, goTo } from './browser.ts';
+import { setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const stage = setStage(2);
+
+test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is emptied', TIMEOUT, async () => {
+  const film = (key: string, ...versions: readonly (Uint8Array | null)[]) =>
+    writeInTurn([stage.member()], { bucket: 'Films', key, contentType: 'video/mp4', versions });
+  await film('Harvest.mp4', randomBytes(2_000_000), randomBytes(3_000_000));
+  await film('Outtakes.mp4', randomBytes(4_000_000), null);
+  for (const key of ['Old plan', 'Older plan'])
+    await writeInTurn(stage.members, { bucket: 'Notes', key, contentType: 'text/markdown', versions: ['text', null] });
+  const opened = await stage.open('#/trash');
+  const { page } = opened;
+  const amount = page.getByTestId('empty-trash-amount');
+  await page.getByRole('button', { name: 'Delete Old plan for good' }).click();
+  await amount.filter({ hasText: /One item .* 4 B .*cannot be undone/ }).waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement?.textContent.trim()), 'Cancel');
+  await page.getByTestId('empty-trash-confirm').click();
+  await soon(async () => assert.equal(await page.getByTestId('trash-row').count(), 2));
+  await screenshotThemes(page, 'trash-emptied-one');
+  await assertUsable(page, 'the trash');
+
+  await goTo(page, '#/settings');
+  await page.getByTestId('open-space').click();
+  const films = page.getByTestId('space-folder').filter({ hasText: 'Films' });
+  await soon(async () => assert.match(await films.innerText(), /3\.0 MB\s+2\.0 MB\s+4\.0 MB/));
+  assert.match(await page.getByTestId('space-file').innerText(), /Harvest\.mp4/);
+  await screenshotThemes(page, 'space');
+  await assertUsable(page, 'disk space');
+
+  await stage.member(1).stop();
+  await page.getByTestId('empty-trash').click();
+  await amount.filter({ hasText: /2 items .* 4\.0 MB/ }).waitFor();
+  await screenshotThemes(page, 'empty-trash');
+  await assertUsable(page, 'the question before emptying');
+  await page.getByTestId('empty-trash-confirm').click();
+  await page.getByTestId('emptying').filter({ hasText: 'once Workshop' }).waitFor();
+  await page.getByTestId('space-trash').filter({ hasText: 'is empty' }).waitFor();
+  await screenshotThemes(page, 'space-waiting');
+  await stage.startAgain(1, samePlace(stage.member(1)));
+  await page.getByTestId('emptying').waitFor({ state: 'detached' });
+  await page.getByTestId('space-fileParts').filter({ hasText: '5.0 MB' }).waitFor();
+  await close(opened);
+});
