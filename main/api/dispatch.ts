@@ -33,6 +33,8 @@ export interface Dispatch {
   engine(): Engine;
   /** For HTTP routes that stream files. @throws ApiError `NO_TEAM`. */
   files(): Files;
+  /** For the HTTP route that streams imports. @throws ApiError `NO_TEAM`. */
+  level(): Backend['session']['level'];
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
@@ -78,6 +80,7 @@ export function createDispatch(backend: Backend): Dispatch {
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
     engine: () => engineOf(backend),
     files: () => backend.session.files,
+    level: () => backend.session.level,
     links: backend.links,
     onEvent: (handler) => subscribe(backend, handler),
     onTeam: (handler) => backend.onTeam(handler),

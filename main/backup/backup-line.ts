@@ -21,6 +21,7 @@ import { checkParams, SETTINGS } from '../formats/schemas.ts';
 import type { FileLine } from '../formats/json-lines.ts';
 import { parseLine } from '../formats/json-lines.ts';
 import { ASKED_BUCKET } from '../records/everywhere.ts';
+import { decodeManifest } from '../formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../formats/values.ts';
 
@@ -30,6 +31,11 @@ export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
 /** Text that JSON escaping expands by more than this factor is written as base64. */
 const ESCAPED_MAX = 2;
+/**
+ * Base64, for the manifest of a format 2 file. Earlier releases would import it without its parts. They reject this
+ * encoding, and quote it in their error.
+ */
+const CHUNKED_ENCODING = 'base64-needs-ringleaf-0.3';
 const SIBLINGS_MAX = 10_000;
 /** A sibling has 9 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
 const STRUCTURE = { depthMax: 100, tokensMax: 16 * SIBLINGS_MAX };
@@ -40,7 +46,7 @@ const token = v.pipe(v.string(), v.maxLength(TOKEN_CHARS_MAX), v.regex(/^[A-Za-z
 const sibling = v.pipe(
   v.object({
     value: v.nullable(v.string()),
-    encoding: v.picklist(['utf8', 'base64']),
+    encoding: v.picklist(['utf8', 'base64', CHUNKED_ENCODING]),
     contentType: v.string(),
     deleted: v.boolean(),
     dot: v.pipe(v.string(), v.maxLength(DOT_CHARS_MAX)),
@@ -118,6 +124,7 @@ export function importCommand(line: FileLine, dryRun: boolean): ImportCommand {
 function toJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {
   return {
     ...encoded(value),
+    ...(value && decodeManifest(value, contentType)?.format === 2 && { encoding: CHUNKED_ENCODING }),
     contentType,
     deleted: value === undefined,
     dot,
@@ -149,5 +156,6 @@ function fromJson({
 }: v.InferOutput<typeof sibling>): BackupSibling {
   const known = { dot, writtenBy, writtenAt, writeId, seen, ...(stamp !== undefined && { stamp }) };
   if (value === null) return { ...known, value: undefined, contentType: contentType === MOVED_TYPE ? contentType : '' };
-  return { ...known, value: decodeValue(value, encoding), contentType: toContentType(contentType) };
+  const bytes = decodeValue(value, encoding === CHUNKED_ENCODING ? 'base64' : encoding);
+  return { ...known, value: bytes, contentType: toContentType(contentType) };
 }

@@ -8,6 +8,7 @@ import { ApiError } from '../contract/api-error.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Export, WindowTransfers } from '../engine/open-transfers.ts';
+import type { ImportLevel } from '../files/returning-files.ts';
 import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { bucket, feedParams, flag, key, optional, text, transferParams } from '../formats/schemas.ts';
 import { ArchiveImport } from './archive-import.ts';
@@ -17,7 +18,10 @@ import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
 export interface BackupHost extends EngineHost {
   readonly transfers: WindowTransfers;
   readonly setAside: Pick<ArchivedStores, 'open' | 'settle'>;
-  readonly session: { readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined } };
+  readonly session: {
+    readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined };
+    readonly level: ImportLevel;
+  };
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
   exportSheet(engine: Engine, options: SheetSelection): Export;
 }
@@ -62,7 +66,8 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
     async handle(host, { from, ...choice }) {
       const { imports } = host.transfers;
       const engine = engineOf(host);
-      const options = { ...choice, alone: host.session.files.scarce ?? { note: () => Promise.resolve() } };
+      const { files, level } = host.session;
+      const options = { ...choice, level, alone: files.scarce ?? { note: () => Promise.resolve() } };
       if (from === undefined) return imports.add(new ImportTransfer(engine, options));
       const transfer = await ArchiveImport.begin(engine, { from, stores: host.setAside, options });
       try {

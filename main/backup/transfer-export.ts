@@ -6,7 +6,7 @@
  * that has not fetched all of its partitions, such as one restored from a copy. The caller is warned before the first
  * line.
  *
- * A file's parts precede its key, as keys of a separate bucket, so that every release can import them.
+ * A file's parts precede its key, as keys of a separate bucket. Siblings that share a part list it once.
  */
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome } from '../../p2p/index.ts';
 import { decodeManifest } from '../formats/manifest.ts';

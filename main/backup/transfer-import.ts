@@ -12,11 +12,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
-import { noteUser } from '../files/chunked/notes.ts';
-import { Claims } from '../files/equal/claims.ts';
-import { Parts } from '../files/parts.ts';
-import { ImportedFiles } from '../files/returning-files.ts';
-import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
+import { ImportedFiles, type ImportedFilesInit } from '../files/returning-files.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
@@ -63,13 +59,11 @@ export interface Importing {
   readonly done: Promise<ImportReport>;
 }
 
-export interface ImportChoice {
+export interface ImportChoice extends ImportedFilesInit {
   /** Counts what would be written, without writing. */
   readonly dryRun: boolean;
   /** Also overwrites values that were replaced since the export. */
   readonly bringBack?: boolean;
-  /** Enables the offline fallback, and records the files whose parts are then stored only locally. */
-  readonly alone?: Pick<UnreplicatedFiles, 'note'>;
   /** The sender's content type. Its charset applies if the body has no byte order mark. */
   readonly contentType?: string | undefined;
 }
@@ -87,9 +81,11 @@ export function startImport(
   const take = async (): Promise<ImportReport> => {
     try {
       for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) await run.take(line);
-      return await run.settled();
-    } finally {
+      await run.end();
+      return run.soFar();
+    } catch (error) {
       void run.end();
+      throw error;
     }
   };
   return { soFar: () => run.soFar(), settled: () => run.settled(), done: take() };
@@ -99,7 +95,6 @@ class ImportRun {
   readonly #engine: Engine;
   readonly #isHereEnough: boolean;
   readonly #reach: BulkAccess;
-  readonly #parts: Parts;
   readonly #dryRun: boolean;
   readonly #bringsBack: boolean;
   readonly #failed: { line: number; error: ApiErrorBody }[] = [];
@@ -119,12 +114,12 @@ class ImportRun {
   /** When lines started waiting for unresponsive devices. */
   #silentMs: number | undefined;
 
-  constructor(engine: Engine, { dryRun, bringBack: bringsBack = false, alone }: ImportChoice) {
+  constructor(engine: Engine, choice: ImportChoice) {
+    const { dryRun, bringBack: bringsBack = false, alone } = choice;
     this.#engine = engine;
     this.#isHereEnough = alone !== undefined;
     this.#reach = new BulkAccess(engine, this.#isHereEnough);
-    this.#parts = new Parts(engine);
-    this.#returning = new ImportedFiles(this.#parts, dryRun, alone);
+    this.#returning = new ImportedFiles(engine, choice);
     this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
     this.#dryRun = dryRun;
     this.#bringsBack = bringsBack;
@@ -168,6 +163,7 @@ class ImportRun {
   async end(): Promise<void> {
     await this.#idle();
     this.#size.end();
+    await this.#returning.release();
   }
 
   soFar(): ImportReport {
@@ -297,14 +293,14 @@ class ImportRun {
   /** @throws ApiError if the line has only files with missing parts, which could never be opened. */
   async #claimFiles(command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>): Promise<void> {
     const files = filesIn(command);
-    const checks = files.map((file) => this.#parts.mustBeThere(file));
-    const failed = (await Promise.allSettled(checks)).filter(({ status }) => status === 'rejected');
-    if (failed.length === valuesIn(command).length) await checks[0];
-    for (const { id, format } of files)
-      await (format === 1 ? new Claims(this.#parts).claim(id, command, 'kept') : noteUser(this.#parts, id, command));
+    if (files.length === 0) return;
+    const claims = await Promise.allSettled(files.map((file) => this.#returning.claim(command, file)));
+    const errors = claims.flatMap((claim): unknown[] => (claim.status === 'rejected' ? [claim.reason] : []));
+    const failure = errors.find((error) => !(error instanceof ApiError && error.code === 'NOT_FOUND'));
+    if (failure !== undefined || errors.length === valuesIn(command).length) throw failure ?? errors[0];
   }
 
-  /** Rewrites manifests to the file ids chosen by `returning-files.ts`. */
+  /** Rewrites manifests to the part keys chosen by `returning-files.ts`. */
   async #renamed(command: ImportCommand): Promise<ImportCommand> {
     if (filesIn(command).length === 0 || command.kind === 'import-bucket') return command;
     if (command.kind === 'record') return this.#returning.renamed(command, command);

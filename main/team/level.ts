@@ -68,9 +68,15 @@ export class TeamLevel {
   async reach(): Promise<boolean> {
     this.#isReached ||= this.current() >= this.#own;
     if (this.#isReached) return true;
-    if (this.#raising === undefined && (this.behind().length > 0 || this.#awaitsOlderDevice())) return false;
+    if (!this.isWithinReach()) return false;
     this.#raising ??= this.#mark(undefined).finally(() => (this.#raising = undefined));
     return this.#raising;
+  }
+
+  /** Whether `reach` would succeed, unless the disk refuses. Raises nothing. */
+  isWithinReach(): boolean {
+    if (this.#raising !== undefined || this.current() >= this.#own) return true;
+    return this.behind().length === 0 && !this.#awaitsOlderDevice();
   }
 
   /** The members that are not known to understand this release's level. They need an update, or to be online once. */

@@ -113,6 +113,25 @@ test('MB-172 an older release cannot join once the level is raised, and joins by
   await assertOpens(updated, 'first');
 });
 
+test('BK-173 BK-174 an older release and a mixed team refuse a backup of a file that is cut by content', async () => {
+  const source = await start('source', FOUNDING);
+  await writeToAll(source, `${FILES}/film`, { body: BYTES });
+  await writeToAll(source, `${FILES}/note`, { body: 'Hello' });
+  const backup = { body: (await source.ask('GET', '/v1/export')).bytes, headers: { 'content-type': 'application/x-ndjson' } };
+  await source.stop();
+  const older = await start('older', FOUNDING, released);
+  const byOlder = (await older.ask('POST', '/v1/import', backup)).json();
+  assert.deepEqual([byOlder.written, byOlder.failures], [1, 1]);
+  assert.match(byOlder.failed[0].error.message, /needs-ringleaf-0\.3/);
+
+  const newer = await start('newer', ['--join', await inviteOf(older)]);
+  await allSeeAll([older, newer]);
+  const byNewer = (await newer.ask('POST', '/v1/import', backup)).json();
+  assert.deepEqual([byNewer.present, byNewer.failures], [1, 1]);
+  assert.match(byNewer.failed[0].error.message, /Update Ringleaf on older/);
+  assert.equal((await older.ask('GET', `${FILES}/film`)).status, 404);
+});
+
 test('MB-171 FI-80 an older member that was admitted apart keeps files cut by content intact', async () => {
   let cy = await start('cy', FOUNDING);
   let dan = await start('dan', ['--join', await inviteOf(cy)]);

@@ -23,6 +23,12 @@ export default {
     archiveInUse: 'Diese Einträge werden bereits gelesen.',
     archiveEmpty: 'In { $folder } gibt es keine Einträge.',
     exportLacksPart: 'Ein Teil der Datei „{ $key }“ liegt auf keinem der erreichbaren Geräte.',
+    importedPartDamaged: 'Dieser Teil einer Datei ist beschädigt: Seine Bytes passen nicht zu seiner Prüfsumme.',
+    importNeedsUpdate: `{ $count ->
+      [0] Die Datei „{ $key }“ hat ein neueres Format. Sie lässt sich nicht importieren, solange ein Gerät mit älterem Ringleaf beitritt.
+      [one] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie das Gerät einmal online sein, und importieren Sie erneut.
+     *[other] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie die Geräte einmal online sein, und importieren Sie erneut.
+    }`,
     ownersWentOffline: 'Geräte, die vielleicht als einzige bestimmte Daten haben, sind nicht mehr erreichbar.',
     partitionsUnreachable: 'Nicht erreichbare Partitionen: { $count }.',
     listMayBeIncomplete: 'Es sind zu wenige Geräte erreichbar, um sicher zu sein, dass kein Eintrag fehlt.',

@@ -25,6 +25,12 @@ export const t = translator('memberErrors', {
   archiveInUse: 'These records are being read already.',
   archiveEmpty: 'There are no records in { $folder }.',
   exportLacksPart: 'A part of the file "{ $key }" is on none of the devices that can be reached now.',
+  importedPartDamaged: 'This part of a file is damaged: its bytes do not match its hash.',
+  importNeedsUpdate: `{ $count ->
+    [0] The file "{ $key }" has a newer format. It cannot be imported while a device with an older Ringleaf is joining.
+    [one] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, let that device be online once, and import again.
+   *[other] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, let those devices be online once, and import again.
+  }`,
   ownersWentOffline: 'Devices have gone that may have something which nobody else has.',
   partitionsUnreachable: '{ $count } partitions cannot be reached now.',
   listMayBeIncomplete: 'Too few devices are there to be sure that no record is missing.',

@@ -281,11 +281,12 @@ test('FI-11 an export holds and restores the parts of files', async () => {
   assert.deepEqual(await storedParts(), []);
   // The original key has been replaced, so import the file under another key.
   const {
-    siblings: [{ value, encoding, contentType }],
+    siblings: [{ value, contentType }],
   } = lines.map((line) => JSON.parse(line)).find(({ key }) => key === 'lift.pdf');
-  const elsewhere = JSON.stringify({ bucket: 'again', key: 'lift.pdf', value, encoding, contentType });
+  const elsewhere = JSON.stringify({ bucket: 'again', key: 'lift.pdf', value, encoding: 'base64', contentType });
   const report = await importLines(engine(), Readable.from([...lines, elsewhere].map((line) => Buffer.from(line))), {
     dryRun: false,
+    level: member.dispatch.level(),
   });
   assert.deepEqual([report.failures, report.written], [0, 1], JSON.stringify(report));
   assert.ok((await http('GET', '/v1/buckets/again/keys/lift.pdf')).bytes.equals(BYTES));
@@ -298,11 +299,11 @@ test('FI-11 a file without its parts is not imported', async () => {
   const lines: string[] = [];
   for await (const { text } of exportLines(engine(), 'manuals')) lines.push(text);
   const line = lines.map((text) => JSON.parse(text)).find(({ key }) => key === 'partial.pdf');
-  const [{ value, encoding, contentType }] = line.siblings;
+  const [{ value, contentType }] = line.siblings;
   const record = Buffer.from(value, 'base64');
   record.fill(7, 8, 24);
-  const gone = { bucket: 'again', key: 'partial.pdf', value: record.toString('base64'), encoding, contentType };
-  const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), { dryRun: false });
+  const gone = { bucket: 'again', key: 'partial.pdf', value: record.toString('base64'), encoding: 'base64', contentType };
+  const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), { dryRun: false, level: member.dispatch.level() });
   assert.deepEqual(
     [report.written, report.failures, report.failed[0]?.error.code],
     [0, 1, 'NOT_FOUND'],
