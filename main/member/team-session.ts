@@ -296,14 +296,16 @@ async function joinNetwork(
           // A clone of this data folder holds the same invites, and each may admit only one device.
           if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
           const asks = membership.mayAdmit(joiner);
+          // Releases of level 0 send an empty request.
+          const understood = request[0] ?? 0;
           const isRecent = (): boolean => {
-            // Releases of level 0 send an empty request.
-            if (level.admits(joiner, request[0] ?? 0)) return true;
+            if (level.admits(joiner, understood)) return true;
             log('warn', 'A device was not let in: its release is too old for this team.', { joiner });
             return false;
           };
           if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again', isRecent)))
             return { ok: false, reason: 'refused' };
+          await level.announceFor(joiner, understood);
           log('info', 'A device was let in by an invite.', { joiner });
           return { ok: true, answer: membership.admit(joiner, request) };
         },

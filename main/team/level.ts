@@ -21,8 +21,8 @@ export interface LevelInit {
   readonly own?: number;
 }
 
-/** Delay before a member's marker is written again after the disk refused it. */
-const RETRY_MS = 10_000;
+/** Delay before a member's marker is written again after a refusal. */
+const RETRY_MS = 2_000;
 /** How long an admitted device counts as a member before its record arrives. */
 const ARRIVAL_MS = 60_000;
 /** How long the status reports a refused device. */
@@ -44,11 +44,19 @@ export class TeamLevel {
     this.#own = init.own ?? LEVEL;
   }
 
-  /** Records the level that this member understands. Retries in the background if the disk refuses. */
+  /** Records the level that this member understands. Retries while the member refuses writes. */
   async announce(): Promise<void> {
     const { self } = this.#init;
     if ((this.#levels().get(self) ?? 0) >= this.#own || (await this.#mark(self)) || this.#isStopped) return;
     this.#retry = setTimeout(() => void this.announce(), RETRY_MS).unref();
+  }
+
+  /**
+   * Records the level of a device that this member admits, so that the level is known before the device's record is. If
+   * that fails, the device's own announcement follows.
+   */
+  async announceFor(joiner: MemberId, level: number): Promise<void> {
+    if (level > 0) await this.#mark(joiner, level);
   }
 
   stop(): void {
@@ -112,7 +120,7 @@ export class TeamLevel {
       understood: this.#own,
       behind: this.#init.engine
         .members()
-        // The record of a device that is joining arrives a moment before its marker.
+        // The record of a device that is joining may arrive a moment before its marker.
         .filter(
           ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
         )
@@ -140,10 +148,10 @@ export class TeamLevel {
   }
 
   /** Writes a member's marker, or the team's. Resolves with true once the marker is on disk. */
-  async #mark(member: MemberId | undefined): Promise<boolean> {
+  async #mark(member: MemberId | undefined, level = this.#own): Promise<boolean> {
     const { engine, team } = this.#init;
-    const bucket = `${LEVEL_BUCKETS}${this.#own}-${team}${member === undefined ? '' : `-${member}`}`;
+    const bucket = `${LEVEL_BUCKETS}${level}-${team}${member === undefined ? '' : `-${member}`}`;
     await engine.execute({ kind: 'import-bucket', bucket, settings: DEFAULT_SETTINGS, dryRun: false });
-    return (this.#levels().get(member) ?? 0) >= this.#own;
+    return (this.#levels().get(member) ?? 0) >= level;
   }
 }
