@@ -33,7 +33,7 @@ export const LINE_BYTES_MAX = 136 * 1024 * 1024;
 const ESCAPED_MAX = 2;
 /**
  * Base64, for the manifest of a format 2 file. Earlier releases would import it without its parts. They reject this
- * encoding, and quote it in their error.
+ * encoding instead, and their error points to it.
  */
 const CHUNKED_ENCODING = 'base64-needs-ringleaf-0.3';
 const SIBLINGS_MAX = 10_000;

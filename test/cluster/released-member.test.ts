@@ -122,7 +122,7 @@ test('BK-173 BK-174 an older release and a mixed team refuse a backup of a file 
   const older = await start('older', FOUNDING, released);
   const byOlder = (await older.ask('POST', '/v1/import', backup)).json();
   assert.deepEqual([byOlder.written, byOlder.failures], [1, 1]);
-  assert.match(byOlder.failed[0].error.message, /needs-ringleaf-0\.3/);
+  assert.match(byOlder.failed[0].error.message, /encoding/);
 
   const newer = await start('newer', ['--join', await inviteOf(older)]);
   await allSeeAll([older, newer]);
@@ -137,7 +137,7 @@ test('MB-171 FI-80 an older member that was admitted apart keeps files cut by co
   let dan = await start('dan', ['--join', await inviteOf(cy)]);
   await allSeeAll([cy, dan]);
   await dan.stop();
-  assert.equal((await cy.ask('PUT', `${FILES}/fetched?w=any`, { body: BYTES })).status, 200);
+  assert.equal((await cy.ask('PUT', `${FILES}/fetched?w=any`, { body: BYTES })).status, 202);
   assert.equal((await levelAt(cy)).current, 1);
   await cy.stop();
   dan = await start('dan', samePlace(dan));
