@@ -120,7 +120,9 @@ export class ImportedFiles {
     if (!(await this.#mayCutByContent())) {
       const behind = this.#init.level?.behind() ?? [];
       const names = nameList(behind.map((member) => this.#engine.nameOf(member)));
-      throw new ApiError('NEEDS_UPDATE', t.phrase('importNeedsUpdate', { key, names, count: behind.length }), { behind });
+      throw new ApiError('NEEDS_UPDATE', t.phrase('importNeedsUpdate', { key, names, count: behind.length }), {
+        behind,
+      });
     }
     const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
     const equal = manifestsIn(read.kind === 'read' ? read.siblings : []).filter((one) => isSameFile(one, manifest));

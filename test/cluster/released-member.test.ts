@@ -117,7 +117,10 @@ test('BK-173 BK-174 an older release and a mixed team refuse a backup of a file 
   const source = await start('source', FOUNDING);
   await writeToAll(source, `${FILES}/film`, { body: BYTES });
   await writeToAll(source, `${FILES}/note`, { body: 'Hello' });
-  const backup = { body: (await source.ask('GET', '/v1/export')).bytes, headers: { 'content-type': 'application/x-ndjson' } };
+  const backup = {
+    body: (await source.ask('GET', '/v1/export')).bytes,
+    headers: { 'content-type': 'application/x-ndjson' },
+  };
   await source.stop();
   const older = await start('older', FOUNDING, released);
   const byOlder = (await older.ask('POST', '/v1/import', backup)).json();

@@ -78,7 +78,11 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
             contentType: request.headers['content-type'],
           };
           refuseForm(choice.contentType);
-          sendJson(response, 200, await importLines(dispatch.engine(), request, { ...choice, level: dispatch.level() }));
+          sendJson(
+            response,
+            200,
+            await importLines(dispatch.engine(), request, { ...choice, level: dispatch.level() }),
+          );
         }),
     },
   ];

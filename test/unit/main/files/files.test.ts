@@ -302,8 +302,17 @@ test('FI-11 a file without its parts is not imported', async () => {
   const [{ value, contentType }] = line.siblings;
   const record = Buffer.from(value, 'base64');
   record.fill(7, 8, 24);
-  const gone = { bucket: 'again', key: 'partial.pdf', value: record.toString('base64'), encoding: 'base64', contentType };
-  const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), { dryRun: false, level: member.dispatch.level() });
+  const gone = {
+    bucket: 'again',
+    key: 'partial.pdf',
+    value: record.toString('base64'),
+    encoding: 'base64',
+    contentType,
+  };
+  const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), {
+    dryRun: false,
+    level: member.dispatch.level(),
+  });
   assert.deepEqual(
     [report.written, report.failures, report.failed[0]?.error.code],
     [0, 1, 'NOT_FOUND'],

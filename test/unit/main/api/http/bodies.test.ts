@@ -39,7 +39,10 @@ test('QP-18 request bodies share one memory budget and release it', async () => 
 });
 
 test('QP-18 concurrent exports and imports are limited', async () => {
-  const never = { engine: () => ({ execute: () => new Promise(() => undefined) }), level: () => undefined } as unknown as Dispatch;
+  const never = {
+    engine: () => ({ execute: () => new Promise(() => undefined) }),
+    level: () => undefined,
+  } as unknown as Dispatch;
   const route = transferRoutes(never, {} as Watchers).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);
   const start = (): unknown =>
