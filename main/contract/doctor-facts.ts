@@ -1,6 +1,6 @@
 /** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/status` collect it. */
 import type { MemberStatus } from '../../p2p/index.ts';
-import type { LevelInfo } from './status.ts';
+import type { LevelInfo } from './level.ts';
 
 export interface InterfaceFact {
   readonly name: string;

@@ -27,6 +27,7 @@ export type * from './editing.ts';
 export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
+export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
 export type * from './moves.ts';

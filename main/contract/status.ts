@@ -3,6 +3,7 @@ import type { ActivityPage } from './activity.ts';
 import type { Closing } from './closing.ts';
 import type { AccessInfo } from './device.ts';
 import type { DoctorReport } from './doctor-report.ts';
+import type { LevelInfo } from './level.ts';
 import type { Phrase } from './phrase.ts';
 import type { QuorumWord } from './records.ts';
 import type { MembershipInfo, TeamInfo } from './team.ts';
@@ -17,18 +18,6 @@ export interface StatusCalls {
   activity: (params: { readonly after?: number; readonly limit?: number }) => ActivityPage;
   /** Runs anti-entropy with all live members, for one bucket or all. Returns when finished. */
   repair: (params: { readonly bucket?: string }) => RepairReport;
-}
-
-/** The formats that the team may write, and the devices that hold them back. */
-export interface LevelInfo {
-  /** The team's level. It never falls, and releases below it cannot join. */
-  readonly current: number;
-  /** The level of this release. */
-  readonly understood: number;
-  /** The members that are not known to understand this release's level. */
-  readonly behind: readonly { readonly memberId: string; readonly name: string }[];
-  /** ISO 8601. When this device refused a joiner with an older release; `null` after 15 minutes, or once it joins. */
-  readonly refusedAt: string | null;
 }
 
 export interface Status {

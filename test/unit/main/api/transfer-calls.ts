@@ -17,7 +17,10 @@ export function transferCalls(engine: () => Engine): TransferCalls {
     engine,
     transfers: new WindowTransfers(),
     setAside: {} as never,
-    session: { files: { scarce: undefined } },
+    session: {
+      files: { scarce: undefined },
+      level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },
+    },
     exportSheet: (...args) => new SheetExport(...args),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [

@@ -131,12 +131,12 @@ test('BK-170 a new team gets the file once, and its export matches the original'
   const { desk, backup } = await withFilm();
   const other = await newDesk();
   assert.deepEqual(outcomeOf(await other.import(backup, '?dryRun=true')), WRITTEN);
-  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().current()], [[], 0]);
+  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().info().current], [[], 0]);
   assert.deepEqual(outcomeOf(await other.import(backup)), WRITTEN);
   const stored = await other.keys('chunk');
   assert.deepEqual(outcomeOf(await other.import(backup)), PRESENT);
   await other.collect();
-  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().current()], [stored, 1]);
+  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().info().current], [stored, 1]);
   await other.assertHas(EDITED);
   await desk.import(await other.export());
   await desk.assertHas(EDITED);
@@ -220,5 +220,5 @@ test('BK-174 an export of release 8983cfe2 is imported, and raises no level', as
   const desk = await newDesk();
   assert.deepEqual(outcomeOf(await desk.import(backup)), { ...WRITTEN, written: 2 });
   await desk.assertHas(Buffer.alloc(1_200_000, Buffer.from([255, 1, 2])), '/v1/buckets/old/keys/film.bin');
-  assert.equal(desk.member.dispatch.level().current(), 0);
+  assert.equal(desk.member.dispatch.level().info().current, 0);
 });
