@@ -17,7 +17,7 @@ const LAYERS = {
     ['reads', 'handoff'],
     ['node'],
   ],
-  storage: [['base'], ['tables'], ['level'], ['rows'], ['recovery']],
+  storage: [['base'], ['tables'], ['level'], ['rows'], ['parts'], ['recovery']],
   main: [
     ['contract'],
     ['shared'],

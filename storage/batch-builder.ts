@@ -27,7 +27,7 @@ import {
 } from './base/keyspace.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
 import { dropObject, orphanedChunks, objectRows } from './rows/object-rows.ts';
-import type { PreparedCommit, PreparedMutation } from './prepared.ts';
+import { type PreparedCommit, type PreparedMutation, touchedParts } from './prepared.ts';
 import {
   decodeMarks,
   decodeSummary,
@@ -40,7 +40,7 @@ import {
   withPointer,
 } from './rows/records.ts';
 import { dropChunks } from './rows/chunked-objects.ts';
-import { fileChanges, removingOperation, type TouchedPart, touchedParts } from './parts/file-rows.ts';
+import { fileChanges, removingOperation, type TouchedPart } from './parts/file-rows.ts';
 import type { Placement } from './parts/staging.ts';
 import type { WholeRows } from './parts/whole-rows.ts';
 import {
@@ -289,7 +289,10 @@ export class BatchBuilder {
     const dropped =
       kept === undefined
         ? []
-        : dropHint(row.key, kept, from.object, { find: (one) => this.#find(draft, one), files: this.#rows.files });
+        : dropHint(row.key, kept, from.object, {
+            find: (one) => this.#find(draft, one),
+            isDamaged: ({ name }) => this.#rows.files.isDamaged(name),
+          });
     if (kept === undefined || dropped.length === 0) return;
     if (isCounted(draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);

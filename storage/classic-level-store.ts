@@ -28,11 +28,21 @@ import { type LevelFactory, createLevel } from './level/level.ts';
 import { invalidateStaleRows } from './recovery/stale-rows.ts';
 import { openOrArchive } from './open-level.ts';
 import { lastFreed } from './parts/file-rows.ts';
+import type { MaintainedStore } from './parts/maintained-store.ts';
 import { Maintenance } from './parts/maintenance.ts';
+import { beginMigration } from './parts/migration.ts';
 import { type PartDisk, PartFiles, PARTS_DIR } from './parts/part-files.ts';
 import { needsFile, newFiles, stage } from './parts/staging.ts';
 import { WholeRows } from './parts/whole-rows.ts';
-import { commitOf, deletesParts, placementsOf, type PreparedCommit, prepare, rankOf } from './prepared.ts';
+import {
+  commitOf,
+  deletesParts,
+  placementsOf,
+  type PreparedCommit,
+  type PreparedMutation,
+  prepare,
+  rankOf,
+} from './prepared.ts';
 import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './level/purge.ts';
 import { lackOfSpace, ReadOnlyGate } from './level/read-only.ts';
 import { StoreReader } from './store-reader.ts';
@@ -132,7 +142,7 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
   const database = new Database(options.dir, create, level, options.flushDrive);
   try {
     checkSchema(database);
-    if (options.archive === undefined) await raiseSchema(database);
+    if (options.archive === undefined) await raiseSchema(database, beginMigration);
     // Modify the array in place, because later checks append to it.
     checks.warnings.unshift(...warnings);
     const opening = await newOpening(options.dir, database, checks);
@@ -351,10 +361,12 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   #newMaintenance({ maintenanceDelayMs }: StoreOptions): Maintenance {
-    const store = {
+    // Closing waits for the running step, so its commit is still accepted.
+    const commit = (mutation: PreparedMutation): Promise<void> => this.#groups.submit(commitOf([mutation], 'part'));
+    const store: MaintainedStore = {
       rows: this.#rows,
-      // Closing waits for the running step, so its commit is still accepted.
-      commit: (mutations: PreparedCommit['mutations']) => this.#groups.submit(commitOf(mutations, 'part')),
+      commit,
+      commitRow: (row) => commit({ kind: 'system', row }),
       hintTargets: () => this.hintTargets(),
       freeBytes: () => this.freeBytes(),
       checkTables: () => this.#checks.beforeReadingAll(false),
@@ -364,7 +376,7 @@ class ClassicLevelStore extends StoreReader implements Store {
   }
 
   async #reload(): Promise<void> {
-    if (this.#maintenance !== undefined) await raiseSchema(this.#database);
+    if (this.#maintenance !== undefined) await raiseSchema(this.#database, beginMigration);
     this.#maintenance?.requestSweep();
     if (!this.#isOpeningSaved)
       this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });

@@ -11,6 +11,8 @@ import { encodeNotedAt, encodeSummary } from './rows/records.ts';
 import { hintPointer, mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
 import { LEAF_BYTES } from './rows/merkle-leaves.ts';
 import { mayBeChunked, objectPointer, wholeObject } from './rows/object-rows.ts';
+import type { TouchedPart } from './parts/file-rows.ts';
+import type { MaintenanceMutation } from './parts/maintained-store.ts';
 import type { Placement, Placements } from './parts/staging.ts';
 
 type MutationOf<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
@@ -46,16 +48,7 @@ export type PreparedMutation =
   /** The operations depend on the versions already stored. */
   | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
-  /** Replaces an object or a hint by a pointer, if `row` is still its payload; see `parts/migration.ts`. */
-  | {
-      readonly kind: 'move';
-      readonly from: { readonly ref: KeyRef };
-      readonly key: Buffer;
-      readonly row: Buffer;
-      readonly file: Placement;
-    }
-  /** Frees a part file of this key unless a row refers to it; see `parts/sweep.ts`. */
-  | { readonly kind: 'sweep'; readonly from: { readonly ref: KeyRef }; readonly name: string }
+  | MaintenanceMutation
   | { readonly kind: 'load'; readonly partition: PartitionId }
   /** One slice of a running recount; see `recount.ts`. */
   | { readonly kind: 'count' };
@@ -74,6 +67,19 @@ export function prepare(batch: readonly Mutation[], files?: Placements): Prepare
 
 export function commitOf(mutations: readonly PreparedMutation[], rank: Commit['rank']): PreparedCommit {
   return { mutations, bytes: mutations.reduce((sum, mutation) => sum + preparedBytes(mutation), 0), rank };
+}
+
+export function touchedParts(mutations: readonly PreparedMutation[]): readonly TouchedPart[] {
+  const touched = new Map<string, TouchedPart>();
+  for (const mutation of mutations) {
+    const ref = 'from' in mutation ? mutation.from.ref : undefined;
+    if (ref?.bucket !== PARTS_BUCKET) continue;
+    const part = touched.get(ref.id) ?? { ref, names: [] };
+    touched.set(ref.id, part);
+    if (mutation.kind === 'sweep') part.names.push(mutation.name);
+    else if ('file' in mutation && mutation.file !== undefined) part.names.push(mutation.file.pointer.name);
+  }
+  return [...touched.values()];
 }
 
 /** The part files that the commits' rows are to refer to. */

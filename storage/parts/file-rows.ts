@@ -5,13 +5,11 @@
  *     f name       length of the object:4 · owner       one row for each file in use
  *     s removing   name · name · …                      the files that the latest batches freed
  */
-import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../../p2p/types.ts';
 import { fileKey, hintKey, indexKey, objectKey, parseObjectKey, systemKey } from '../base/keyspace.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
-import type { PreparedMutation } from '../prepared.ts';
 import { pointerIn } from '../rows/records.ts';
-import { NAME_BYTES, type Pointer } from './pointer.ts';
+import { NAME_BYTES, type Pointer } from '../rows/pointer.ts';
 
 const REMOVING_KEY = systemKey('removing');
 const LENGTH_BYTES = 4;
@@ -36,19 +34,6 @@ export interface FileChanges {
   readonly freed: string[];
   /** A damaged row was replaced, so its file is unknown. */
   mayLeaveOrphans: boolean;
-}
-
-export function touchedParts(mutations: readonly PreparedMutation[]): readonly TouchedPart[] {
-  const touched = new Map<string, TouchedPart>();
-  for (const mutation of mutations) {
-    const ref = 'from' in mutation ? mutation.from.ref : undefined;
-    if (ref?.bucket !== PARTS_BUCKET) continue;
-    const part = touched.get(ref.id) ?? { ref, names: [] };
-    touched.set(ref.id, part);
-    if (mutation.kind === 'sweep') part.names.push(mutation.name);
-    else if ('file' in mutation && mutation.file !== undefined) part.names.push(mutation.file.pointer.name);
-  }
-  return [...touched.values()];
 }
 
 /** @param targets All members that have hints. */

@@ -1,11 +1,25 @@
-import type { MemberId } from '../../p2p/types.ts';
-import type { PreparedMutation } from '../prepared.ts';
+import type { KeyRef, MemberId } from '../../p2p/types.ts';
+import type { Operation } from '../level/database.ts';
+import type { Placement } from './staging.ts';
 import type { WholeRows } from './whole-rows.ts';
+
+export type MaintenanceMutation =
+  /** Replaces the object or hint under `key` by a pointer, if `row` is still its payload. */
+  | {
+      readonly kind: 'move';
+      readonly from: { readonly ref: KeyRef };
+      readonly key: Buffer;
+      readonly row: Buffer;
+      readonly file: Placement;
+    }
+  /** Frees a part file of this key, unless a row refers to it. */
+  | { readonly kind: 'sweep'; readonly from: { readonly ref: KeyRef }; readonly name: string };
 
 /** The store, as the sweep and the migration see it. */
 export interface MaintainedStore {
   readonly rows: WholeRows;
-  readonly commit: (mutations: readonly PreparedMutation[]) => Promise<void>;
+  readonly commit: (mutation: MaintenanceMutation) => Promise<void>;
+  readonly commitRow: (row: Operation) => Promise<void>;
   readonly hintTargets: () => Promise<readonly MemberId[]>;
   readonly freeBytes: () => number;
   /** Verifies all tables, unless that was done since the open. */

@@ -22,7 +22,7 @@ import { type Database, type Operation, deleteOperation, putOperation } from '..
 import { NO_ROW } from '../level/purge.ts';
 import { hintRef, pointerIn } from '../rows/records.ts';
 import type { MaintainedStore, Rest } from './maintained-store.ts';
-import { belongsInFile } from './pointer.ts';
+import { belongsInFile } from '../rows/pointer.ts';
 import { place } from './staging.ts';
 
 /** Holds the first key that has not been migrated. The row exists only while the migration is unfinished. */
@@ -57,14 +57,14 @@ export async function migrate(store: MaintainedStore, rest: Rest): Promise<void>
   const { database } = store.rows;
   await store.checkTables();
   // An empty commit removes the damaged blocks that the check has fenced, which would fail a compaction.
-  await store.commit([{ kind: 'system', row: NO_ROW }]);
+  await store.commitRow(NO_ROW);
   for (let from: Buffer | undefined = database.get(POSITION_KEY) ?? OBJECTS.gte; from !== undefined;) {
     const family: KeyRange = isHintKey(from) ? HINTS : OBJECTS;
     const next = await migrateSlice(store, { gte: from, lt: family.lt }, rest);
     from = next ?? (family === OBJECTS ? HINTS.gte : undefined);
     if (from === undefined) await database.compactRange(CHUNKS.gte, CHUNKS.lt);
     const row = from === undefined ? deleteOperation(POSITION_KEY) : putOperation(POSITION_KEY, from);
-    await store.commit([{ kind: 'system', row }]);
+    await store.commitRow(row);
     await rest();
   }
 }
@@ -103,5 +103,5 @@ async function move({ rows, commit }: MaintainedStore, key: Buffer, ref: KeyRef)
   const found = await rows.findAgain(key, ref);
   if (typeof found !== 'object' || pointerIn(key, found.row) !== undefined || !belongsInFile(ref, found.object)) return;
   const file = await place(rows, isHintKey(key) ? 'hint' : 'object', { ref, object: found.object });
-  await commit([{ kind: 'move', from: { ref }, key, row: found.row, file }]);
+  await commit({ kind: 'move', from: { ref }, key, row: found.row, file });
 }

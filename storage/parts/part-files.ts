@@ -12,7 +12,7 @@ import { type FileHandle, mkdir, open, readdir, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describeError } from '../base/errors.ts';
-import { NAME_BYTES, type Pointer } from './pointer.ts';
+import { NAME_BYTES, type Pointer } from '../rows/pointer.ts';
 
 /** The folder of the part files, inside the store's directory. */
 export const PARTS_DIR = 'parts';

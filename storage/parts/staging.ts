@@ -3,7 +3,7 @@ import type { Mutation } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { objectKey } from '../base/keyspace.ts';
 import { pointerIn } from '../rows/records.ts';
-import { belongsInFile, type Pointer, pointsTo } from './pointer.ts';
+import { belongsInFile, type Pointer, pointsTo } from '../rows/pointer.ts';
 import type { WholeRows } from './whole-rows.ts';
 
 /** The file for an object or a hint. */

@@ -24,7 +24,7 @@ export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
   const { database, files } = store.rows;
   if (!files.hasFolder && (await database.nextKey(filesRange(''))) === undefined) return;
   // A refused batch may be in LevelDB's log. This commit fails until a reopen has made its pointers visible.
-  await store.commit([{ kind: 'system', row: NO_ROW }]);
+  await store.commitRow(NO_ROW);
   let hasLost = false;
   for (let folder = 0; folder < FOLDERS; folder += 1) {
     const found = await filesIn(store, folderName(folder));
@@ -66,7 +66,7 @@ async function check(
   await database.ready();
   const { pointers } = referencesOf(ref, targets, (key) => database.find(key));
   if (row === undefined || !pointers.has(name)) {
-    await store.commit([{ kind: 'sweep', from: { ref }, name }]);
+    await store.commit({ kind: 'sweep', from: { ref }, name });
     return false;
   }
   return !exists && !files.isDamaged(name) && (await store.rows.find(objectKey(ref), ref)) === 'damaged';

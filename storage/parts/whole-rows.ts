@@ -6,7 +6,7 @@ import { type FoundRow, findWhole } from '../rows/chunked-objects.ts';
 import { objectIn } from '../rows/object-rows.ts';
 import { hashOf, hintManifestOf, hintObject, manifestOf, objectOf, pointerIn } from '../rows/records.ts';
 import type { PartFiles } from './part-files.ts';
-import type { Pointer } from './pointer.ts';
+import type { Pointer } from '../rows/pointer.ts';
 
 export interface Whole {
   readonly row: Buffer;

@@ -4,8 +4,7 @@ import { type FindRow, type Operation, deleteOperation, putOperation } from '../
 import { hintKey } from '../base/keyspace.ts';
 import { dropChunks, joinChunks, lengthOf, CHUNKED_BYTES_MIN, chunkObject } from './chunked-objects.ts';
 import { hintManifestOf, hintObject, hintPrefix, pointerIn, withPointer } from './records.ts';
-import type { PartFiles } from '../parts/part-files.ts';
-import { type Pointer, pointsTo } from '../parts/pointer.ts';
+import { type Pointer, pointsTo } from './pointer.ts';
 
 type HintMutation = Extract<Mutation, { readonly kind: 'hint' }>;
 
@@ -57,11 +56,10 @@ export function dropHint(
   key: Buffer,
   kept: KeptHint,
   object: Uint8Array,
-  { find, files }: { readonly find: FindRow; readonly files: PartFiles },
+  { find, isDamaged }: { readonly find: FindRow; readonly isDamaged: (pointer: Pointer) => boolean },
 ): readonly Operation[] {
   const pointer = kept.row && pointerIn(key, kept.row);
-  if (pointer !== undefined)
-    return files.isDamaged(pointer.name) || pointsTo(pointer, object) ? [deleteOperation(key)] : [];
+  if (pointer !== undefined) return isDamaged(pointer) || pointsTo(pointer, object) ? [deleteOperation(key)] : [];
   const manifest = manifestIn(kept);
   const current = kept.row && (manifest instanceof Uint8Array ? joinChunks(key, manifest, find) : hintObject(kept.row));
   if (current !== undefined && Buffer.compare(current, object) !== 0) return [];

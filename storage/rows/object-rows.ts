@@ -4,7 +4,7 @@ import { type Database, type FindRow, type Operation, deleteOperation, putOperat
 import { isHintKey, type KeyRange, objectKey, parseChunkKey } from '../base/keyspace.ts';
 import { dropChunks, findWhole, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
 import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix, withPointer } from './records.ts';
-import type { Pointer } from '../parts/pointer.ts';
+import type { Pointer } from './pointer.ts';
 
 const CHUNK_ROWS = 64;
 

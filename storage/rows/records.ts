@@ -3,7 +3,7 @@
  *
  *   object    hash length:1, clock hash, object (the hash comes first, so that leaves need no decoder)
  *             or 128 + hash length:1, clock hash, chunk manifest (`chunked-objects.ts`)
- *             or 64 + hash length:1, clock hash, pointer to a part file (`parts/pointer.ts`)
+ *             or 64 + hash length:1, clock hash, pointer to a part file (`pointer.ts`)
  *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf a chunk manifest instead, with 64 + leaf a pointer
  *   marks     count, then for each earlier version, oldest first: actor, counter, keptAt, slot
  *   deletion  the wall-clock time in milliseconds since which the key has only tombstones
@@ -16,7 +16,7 @@ import { ByteReader } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { CRC_BYTES } from '../base/envelope.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
-import { decodePointer, encodePointer, type Pointer } from '../parts/pointer.ts';
+import { decodePointer, encodePointer, type Pointer } from './pointer.ts';
 
 const TEXT_MAX_BYTES = 65_536;
 const HASH_MAX_BYTES = 63;

@@ -2,10 +2,9 @@
  * The version of the on-disk format: 1 at first, 2 with chunked objects, 3 with part files. This release reads all
  * three, and raises a store to 3 before it writes anything else.
  */
-import { type Database, putOperation } from '../level/database.ts';
+import { type Database, type Operation, putOperation } from '../level/database.ts';
 import { StoreSchemaError } from '../base/errors.ts';
 import { systemKey } from '../base/keyspace.ts';
-import { beginMigration } from '../parts/migration.ts';
 
 const VERSION = 3;
 const SCHEMA_KEY = systemKey('schema');
@@ -19,11 +18,13 @@ export function checkSchema(database: Database): void {
     );
 }
 
-/** Raises the version, and schedules the migration if the store may hold parts. */
-export async function raiseSchema(database: Database): Promise<void> {
+/** @param migration Returns the rows to write together with a raised version. */
+export async function raiseSchema(
+  database: Database,
+  migration: (database: Database) => Promise<readonly Operation[]>,
+): Promise<void> {
   if (savedVersion(database) === VERSION) return;
-  const migration = await beginMigration(database);
-  await database.write([putOperation(SCHEMA_KEY, Buffer.from(String(VERSION))), ...migration]);
+  await database.write([putOperation(SCHEMA_KEY, Buffer.from(String(VERSION))), ...(await migration(database))]);
 }
 
 /** Returns `undefined` if the store is new or the row is lost. */

@@ -1,4 +1,4 @@
-/** Real members, one of them on a small tmpfs in a mount namespace of its own. */
+/** Stores and real members on a small tmpfs in a mount namespace of its own. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -6,6 +6,8 @@ import { once } from 'node:events';
 import { mkdir, rm, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { openStore } from '../../storage/index.ts';
+import { deletePart, partBytes, partFilesOf, partRef, putPart } from '../unit/storage/parts/part-samples.ts';
 import { removeDir, type RunningMember, soon, startMember, temporaryDir } from './member-harness.ts';
 import { allSeeAll, answered, writeToAll } from './team-steps.ts';
 
@@ -98,3 +100,33 @@ test('TS-166 a full device empties the Trash, hears of an emptying, and gets its
     await soon(async () => assert.equal((await small.ask('GET', '/v1/trash/emptying')).json().emptying, null));
   }
 });
+
+for (const isRestarted of [false, true]) {
+  test(
+    `ST-163 deleting parts frees a full disk${isRestarted ? ' on which the store was opened' : ''}`,
+    LINUX,
+    async (t) => {
+      const { disk } = await smallDisk(t, DISK_BYTES);
+      const options = { dir: join(disk, 'store'), reopenIntervalMs: 0 };
+      let store = await openStore(options);
+      const [kept, deleted] = [0, Array.from({ length: 60 }, (_, index) => index + 1)];
+      const part = partBytes('any', 512 * 1024);
+      for (const number of [kept, ...deleted]) await store.commit([putPart(number, part)]);
+      if (isRestarted) await store.close();
+      await assert.rejects(writeFile(join(disk, 'filler'), Buffer.alloc(DISK_BYTES)), { code: 'ENOSPC' });
+      if (isRestarted) store = await openStore(options);
+      await assert.rejects(store.commit([putPart(kept, partBytes('other'))]), { code: 'STORE_READ_ONLY' });
+      assert.deepEqual(await store.read(partRef(kept)), part);
+
+      const refused: number[] = [];
+      for (const number of deleted) await store.commit([deletePart(number)]).catch(() => refused.push(number));
+      assert.ok(refused.length > 0 && refused.length < deleted.length, `${refused.length} refused`);
+      await assert.rejects(store.read(partRef(refused[0] ?? kept)), { code: 'CORRUPT_RECORD' });
+      for (const number of refused) await store.commit([deletePart(number)]);
+      const { readOnly, fileBytes, corrupt } = store.counts();
+      assert.deepEqual([readOnly, fileBytes, corrupt, partFilesOf(options.dir).length], [undefined, part.length, 0, 1]);
+      assert.deepEqual(await store.read(partRef(kept)), part);
+      await store.close();
+    },
+  );
+}

@@ -50,6 +50,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
       'test/unit/p2p/ring/seed-choice.test.ts',
+      'test/unit/storage/parts/migration.test.ts',
     ],
   },
   {
@@ -83,6 +84,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'unusual networks, load and rare administration',
     files: [
       'test/cluster/address-kinds.test.ts',
+      'test/cluster/damaged-parts.test.ts',
       'test/cluster/doctor.test.ts',
       'test/cluster/firewall.test.ts',
       'test/cluster/flooding-peer.test.ts',
