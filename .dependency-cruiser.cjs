@@ -40,7 +40,7 @@ const LAYERS = {
     ['client'],
     ['context'],
     ['features/forms'],
-    ['features/text'],
+    ['features/text', 'features/local'],
     ['features/copies', 'features/diagnostics', 'features/space'],
     ['features/files', 'features/outline', 'features/tags', 'features/templates'],
     ['features/notes'],

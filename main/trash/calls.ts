@@ -8,6 +8,7 @@ import { bucket, key, noParams, optional } from '../formats/schemas.ts';
 import { t } from '../shared/messages/errors.ts';
 import { nameList } from '../shared/phrases.ts';
 import type { TeamLevel } from '../team/level.ts';
+import type { LocalFiles } from '../files/local/local-files.ts';
 import { deviceSpace } from './device-space.ts';
 import type { Emptyings } from './emptyings.ts';
 import { contentsOf, markersOf } from './markers.ts';
@@ -17,7 +18,7 @@ import { trashItems, type TrashItem } from './trash-items.ts';
 export interface TrashHost extends EngineHost {
   readonly dataDir: string;
   counts(): StoreCounts;
-  readonly session: { readonly emptyings: Emptyings; readonly level: Pick<TeamLevel, 'reach' | 'behind'> };
+  readonly session: { readonly emptyings: Emptyings; readonly local: Pick<LocalFiles, 'report'>; readonly level: Pick<TeamLevel, 'reach' | 'behind'> };
 }
 
 const scope = {
@@ -61,7 +62,8 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     http: { method: 'GET', path: '/v1/space' },
     async handle(host) {
       const team = await teamSpace(engineOf(host), await host.session.emptyings.isEmptied());
-      return { device: await deviceSpace(host.dataDir, host.counts()), ...team };
+      const { bytes } = await host.session.local.report();
+      return { device: await deviceSpace(host.dataDir, host.counts(), bytes), ...team };
     },
   },
 });

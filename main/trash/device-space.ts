@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import type { StoreCounts } from '../../p2p/index.ts';
 import type { DeviceSpace } from '../contract/index.ts';
 import { STORE_DIR } from '../device/data-dir.ts';
-import { LOCAL_DIR } from '../files/local/copy-folder.ts';
 import { INDEX_DIR } from '../search/search.ts';
 import { mapLimit } from '../shared/each-limit.ts';
 import { EDITING_DIR } from '../shared/editing.ts';
 
 const FILES_AT_ONCE = 16;
 
-export async function deviceSpace(dataDir: string, { fileBytes }: StoreCounts): Promise<DeviceSpace> {
+/** @param copiedBytes The size of the local copies, which are too many to scan. */
+export async function deviceSpace(dataDir: string, { fileBytes }: StoreCounts, copiedBytes: number): Promise<DeviceSpace> {
   const archived = (await readdir(dataDir)).filter((name) => name.startsWith(`${STORE_DIR}.`));
   const disk = await statfs(dataDir).catch(() => undefined);
   const bytesInAll = async (names: readonly string[]): Promise<number> =>
@@ -20,7 +20,7 @@ export async function deviceSpace(dataDir: string, { fileBytes }: StoreCounts): 
     // The parts are in a subfolder, and the store counts them itself.
     records: await bytesIn(join(dataDir, STORE_DIR), false),
     fileParts: fileBytes,
-    localCopies: await bytesInAll([LOCAL_DIR, EDITING_DIR]),
+    localCopies: copiedBytes + (await bytesInAll([EDITING_DIR])),
     searchIndex: await bytesInAll([INDEX_DIR]),
     archives: await bytesInAll(archived),
     free: disk === undefined ? null : disk.bavail * disk.bsize,

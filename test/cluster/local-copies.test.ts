@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
@@ -26,6 +27,8 @@ let [large, small] = ['', ''];
 before(async () => {
   dir = await temporaryDir();
   members = await startTeam(dir, 3);
+  // Versions share parts only once the team can reach its level.
+  await soon(async () => assert.deepEqual((await at(ADDER).ask('GET', '/v1/status')).json().level.behind, []));
 });
 after(async () => {
   await Promise.all(members.map((member) => member.kill()));
@@ -40,6 +43,11 @@ const pathOf = (key: string): string => `${BUCKET}/keys/${encodeURIComponent(key
 const copiesAt = async (index: number): Promise<LocalCopies> => (await at(index).ask('GET', '/v1/local')).json();
 const fileAt = async (index: number, key: string): Promise<LocalFile> =>
   (await at(index).ask('GET', `${pathOf(key)}/local`)).json();
+
+async function partsAt(index: number): Promise<readonly string[]> {
+  const paths = await readdir(join(at(index).dataDir, 'local'), { recursive: true });
+  return paths.filter((path) => /[0-9a-f]{64}-\d+$/.test(path));
+}
 
 async function ringleaf(index: number, ...words: readonly string[]): Promise<string> {
   const args = [LAUNCHER, ...words, '--data-dir', at(index).dataDir];
@@ -126,8 +134,11 @@ test('CL-205 `local` lists which keys are on this device', async () => {
 
 test('FI-54 a device that keeps a folder opens a later version alone', async () => {
   await untilHere(KEEPER, large, FIRST, 'folder');
+  const before = await partsAt(KEEPER);
   await write(WRITER, large, SECOND, await contextOf(large));
   await untilHere(KEEPER, large, SECOND, 'folder');
+  const fetched = (await partsAt(KEEPER)).filter((path) => !before.includes(path));
+  assert.ok(fetched.length <= 3, `${fetched.length} parts were fetched for one insertion`);
   await opensAlone(KEEPER, { [large]: SECOND, [small]: SMALL, 'plans/early.pdf': EARLY });
 });
 

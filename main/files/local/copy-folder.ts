@@ -15,7 +15,7 @@ import type { KeyName } from '../../contract/index.ts';
 import type { StoredPart } from '../../formats/manifest.ts';
 import { decodeHead, decodeKeyCopy, headLength, type KeyCopy, type KeyHead } from './key-copy.ts';
 
-export const LOCAL_DIR = 'local';
+const LOCAL_DIR = 'local';
 /** Releases up to 8983cfe2 cached parts here. */
 const EARLIER_DIR = 'opened';
 export const UPLOAD_MARK = 'upload';

@@ -1,6 +1,6 @@
 /** Fetches the parts of kept files that this device neither owns nor has. The engine paces them behind other requests. */
 import { PARTS_BUCKET } from '../../../p2p/index.ts';
-import type { KeyName, LocalCopies as Report } from '../../contract/index.ts';
+import type { KeyName } from '../../contract/index.ts';
 import type { Ownership } from '../../engine/engine.ts';
 import type { Manifest } from '../../formats/manifest.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
@@ -10,9 +10,9 @@ import { partName } from './copy-folder.ts';
 import { manifestsIn } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import type { OwnStore } from './own-store.ts';
-import { WorkQueue } from './work-queue.ts';
+import { type Obstacle, OBSTACLES, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
 
-export interface FetcherInit {
+export interface FetcherInit extends QueueEvents {
   readonly copies: LocalCopies;
   readonly own: Pick<OwnStore, 'partsOf'>;
   readonly ownership: Pick<Ownership, 'owns'>;
@@ -21,9 +21,6 @@ export interface FetcherInit {
   readonly isKept: (name: KeyName) => boolean;
   /** Called if the key's copy is missing or damaged. */
   readonly onLost: (name: KeyName) => void;
-  readonly onBlocked: (reason: NonNullable<Report['blockedBy']>) => void;
-  readonly onChange: () => void;
-  readonly onError: (error: unknown) => void;
   readonly signal: AbortSignal;
 }
 
@@ -36,40 +33,44 @@ export class Fetcher {
 
   constructor(init: FetcherInit) {
     this.#init = init;
-    this.queue = new WorkQueue((name) => this.#fetch(name).finally(init.onChange), init.onError);
+    this.queue = new WorkQueue((name) => this.#fetch(name), init);
   }
 
-  /** Returns false if a part is still missing. */
-  async #fetch(name: KeyName): Promise<boolean> {
+  async #fetch(name: KeyName): Promise<Progress> {
     const { copies, isKept, onLost, signal } = this.#init;
     const record = copies.ledger.recordOf(name);
-    if (record === undefined || record.files.length === 0 || !isKept(name)) return true;
+    if (record === undefined || record.files.length === 0 || !isKept(name)) return 'done';
     const copy = await copies.readKey(name);
     if (copy === undefined) onLost(name);
     // A new version has its own task.
     const isWanted = (): boolean => !signal.aborted && isKept(name) && copies.ledger.recordOf(name) === record;
+    const obstacles = new Set<Obstacle | undefined>();
     let isWhole = true;
     for (const manifest of manifestsIn(copy?.siblings ?? [])) {
       const missing = await this.#missing(manifest);
       if (missing.length === 0) continue;
       await eachLimit(missing, PARTS_AT_ONCE, async (index) => {
-        if (isWanted()) await this.#fetchPart(manifest, index);
+        if (isWanted()) obstacles.add(await this.#fetchPart(manifest, index));
       });
       isWhole &&= (await this.#missing(manifest)).length === 0;
     }
-    return isWhole || !isWanted();
+    if (isWhole || !isWanted()) return 'done';
+    return OBSTACLES.find((one) => obstacles.has(one)) ?? 'later';
   }
 
   /** Owned parts are left to replication. */
-  async #fetchPart(manifest: Manifest, index: number): Promise<void> {
-    const { copies, ownership, parts, onBlocked } = this.#init;
+  async #fetchPart(manifest: Manifest, index: number): Promise<Obstacle | undefined> {
+    const { copies, ownership, parts } = this.#init;
     const part = manifest.parts[index];
-    if (part === undefined || ownership.owns(PARTS_BUCKET, part.key)) return;
-    if (!(await copies.hasRoomFor(part.size))) return onBlocked('disk-full');
-    await parts.read(manifest, index, false).catch((error: unknown) => {
-      if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-      onBlocked('offline-devices');
-    });
+    if (part === undefined || ownership.owns(PARTS_BUCKET, part.key)) return undefined;
+    if (!(await copies.hasRoomFor(part.size))) return 'disk-full';
+    try {
+      await parts.read(manifest, index, false);
+      return undefined;
+    } catch (error) {
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return 'offline-devices';
+      throw error;
+    }
   }
 
   /** The indexes of the missing parts. A stored part that this device does not own counts, since handoff removes it. */

@@ -16,9 +16,9 @@ import { headOf, rowOf } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { type Folder, pagesOf } from './pages.ts';
 import type { Renames } from './renames.ts';
-import { idOf, WorkQueue } from './work-queue.ts';
+import { idOf, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
 
-export interface FollowerInit {
+export interface FollowerInit extends QueueEvents {
   readonly engine: Pick<Engine, 'execute' | 'bucketSettings'>;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
@@ -28,8 +28,6 @@ export interface FollowerInit {
   readonly onKept: (name: KeyName) => void;
   /** Called when changes may have been missed. */
   readonly onGap: () => void;
-  readonly onBlocked: (reason: 'disk-full' | 'offline-devices') => void;
-  readonly onError: (error: unknown) => void;
   readonly signal: AbortSignal;
 }
 
@@ -53,7 +51,7 @@ export class Follower {
 
   constructor(init: FollowerInit) {
     this.#init = init;
-    this.queue = new WorkQueue((task) => this.#refresh(task, MOVES_MAX), init.onError);
+    this.queue = new WorkQueue((task) => this.#refresh(task, MOVES_MAX), init);
   }
 
   /** Whether a key with values of these types needs a copy to be opened without other devices. */
@@ -127,29 +125,27 @@ export class Follower {
     ownership.follow([...followed], (name) => (name === undefined ? onGap() : this.changed(name)));
   }
 
-  /** Returns false if the key has to be read again later. */
-  async #refresh(task: Refresh, movesLeft: number): Promise<boolean> {
-    const { copies, choices, ownership, onBlocked } = this.#init;
+  async #refresh(task: Refresh, movesLeft: number): Promise<Progress> {
+    const { copies, choices, ownership } = this.#init;
     await copies.loaded;
     const name = { bucket: task.bucket, key: task.key };
     const known = copies.ledger.recordOf(name);
-    if (known === undefined && task.isWanted !== true && choices.keptAs(name) === null) return true;
+    if (known === undefined && task.isWanted !== true && choices.keptAs(name) === null) return 'done';
     // Subscribing first ensures that a write after the read is reported.
     if (!this.#followed.has(name.bucket) && !ownership.ownsAll(name.bucket))
       this.#follow([...this.#followed, name.bucket]);
     const read = await this.#read(name, known?.dots);
     if (read === undefined) {
-      if (choices.keptAs(name) === null) return task.isWanted !== true;
-      onBlocked('offline-devices');
-      return false;
+      if (choices.keptAs(name) !== null) return 'offline-devices';
+      return task.isWanted === true ? 'later' : 'done';
     }
     if (read.siblings.some(isLive))
-      return known !== undefined || this.needsCopy(name, read.siblings) ? this.#save(task, read) : true;
+      return known !== undefined || this.needsCopy(name, read.siblings) ? this.#save(task, read) : 'done';
     // The new key of a move may not have arrived yet.
-    if (read.siblings.length === 0 && movesLeft < MOVES_MAX) return false;
-    if (movesLeft > 0 && !(await this.#followMove(task, read, movesLeft))) return false;
-    if (known !== undefined) await copies.dropKey(name);
-    return true;
+    if (read.siblings.length === 0 && movesLeft < MOVES_MAX) return 'later';
+    const progress = movesLeft > 0 ? await this.#followMove(task, read, movesLeft) : 'done';
+    if (progress === 'done' && known !== undefined) await copies.dropKey(name);
+    return progress;
   }
 
   /** Returns `undefined` if the reachable devices may know less than the copy with these dots. */
@@ -165,8 +161,8 @@ export class Follower {
     return read.siblings.length > 0 && (dots ?? []).every((dot) => covers(context, dotOf(dot))) ? read : undefined;
   }
 
-  async #save({ bucket, key, row, isLost }: Refresh, { context, siblings }: ReadOutcome): Promise<boolean> {
-    const { copies, choices, onKept, onBlocked } = this.#init;
+  async #save({ bucket, key, row, isLost }: Refresh, { context, siblings }: ReadOutcome): Promise<Progress> {
+    const { copies, choices, onKept } = this.#init;
     const copy = { bucket, key, context, siblings };
     const known = copies.ledger.recordOf(copy);
     const own = rowOf(headOf(copy));
@@ -175,18 +171,17 @@ export class Follower {
     const isCurrent = isSame && (listed === undefined || listed === known.listed);
     const isSaved = isCurrent || (await copies.saveKey({ ...copy, ...(listed !== undefined && { listed }) }));
     if (!isSaved && !isSame) await copies.dropKey(copy);
-    if (choices.keptAs(copy) === null) return true;
+    if (choices.keptAs(copy) === null) return 'done';
     if (isSaved) onKept({ bucket, key });
-    else onBlocked('disk-full');
-    return isSaved;
+    return isSaved ? 'done' : 'disk-full';
   }
 
   /** Copies the key that a record has moved to, so that its parts stay. A kept file stays kept. */
-  async #followMove({ bucket, key, isWanted }: Refresh, read: ReadOutcome, movesLeft: number): Promise<boolean> {
+  async #followMove({ bucket, key, isWanted }: Refresh, read: ReadOutcome, movesLeft: number): Promise<Progress> {
     const { engine, copies, choices, renames } = this.#init;
     const from = { bucket, key };
     const to = await movedTo(movePortsOf(engine), from, read);
-    if (to === undefined) return true;
+    if (to === undefined) return 'done';
     renames.moved(from, to);
     if (choices.keptAs(from) === 'file') {
       await choices.set({ bucket: to.bucket, key: to.key }, true);
@@ -194,7 +189,7 @@ export class Follower {
       copies.ledger.reclassify();
       this.queue.add(to);
     }
-    if (copies.ledger.recordOf(from) === undefined && isWanted !== true) return true;
+    if (copies.ledger.recordOf(from) === undefined && isWanted !== true) return 'done';
     return this.#refresh({ ...to, isWanted: true }, movesLeft - 1);
   }
 }

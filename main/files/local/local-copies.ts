@@ -53,6 +53,7 @@ export class LocalCopies {
   readonly #pruneAt = new Map<string, number>();
   /** The time until which each folder of parts may belong to an unfinished upload. */
   readonly #uploadingUntil = new Map<string, number>();
+  #nextPruneMs = Infinity;
 
   constructor(init: CopiesInit) {
     this.#init = init;
@@ -126,7 +127,7 @@ export class LocalCopies {
         for (const file of this.ledger.setKey(headOf(copy))) this.#pruneIn(file, RELEASED_MS);
         this.ledger.setSize(item, bytes.length);
         for (const { id } of manifestsIn(added)) {
-          this.#uploadingUntil.delete(fileItem(id));
+          if (this.#uploadingUntil.delete(fileItem(id))) this.#pruneIn(fileItem(id), RELEASED_MS);
           await this.#init.folder.remove(fileItem(id), UPLOAD_MARK);
         }
       },
@@ -157,23 +158,36 @@ export class LocalCopies {
 
   /** Prunes the folders of parts that are due. */
   async prune(): Promise<void> {
-    for (const item of [...this.#pruneAt.keys()].filter((one) => this.#isDue(one)))
-      await this.#lock.take(async () => {
-        if (!this.#isDue(item)) return;
-        this.#pruneAt.delete(item);
-        this.#uploadingUntil.delete(item);
-        const needed = await this.#neededIn(item);
-        await this.#retain(item, (name) => needed.has(name));
-      });
+    const { wallMs } = this.#init;
+    if (wallMs() < this.#nextPruneMs) return;
+    this.#nextPruneMs = Infinity;
+    for (const item of [...this.#pruneAt.keys()]) {
+      if (this.#dueMs(item) <= wallMs()) await this.#lock.take(() => this.#pruneIfDue(item));
+      this.#nextPruneMs = Math.min(this.#nextPruneMs, this.#dueMs(item));
+    }
   }
 
-  #isDue(item: string): boolean {
-    const dueMs = Math.max(this.#pruneAt.get(item) ?? Infinity, this.#uploadingUntil.get(item) ?? 0);
-    return dueMs <= this.#init.wallMs();
+  /** A failure leaves the folder to be pruned again later. */
+  async #pruneIfDue(item: string): Promise<void> {
+    if (this.#dueMs(item) > this.#init.wallMs()) return;
+    this.#pruneAt.delete(item);
+    this.#uploadingUntil.delete(item);
+    try {
+      const needed = await this.#neededIn(item);
+      await this.#retain(item, (name) => needed.has(name));
+    } catch {
+      this.#pruneIn(item, READ_MS);
+    }
+  }
+
+  #dueMs(item: string): number {
+    return Math.max(this.#pruneAt.get(item) ?? Infinity, this.#uploadingUntil.get(item) ?? 0);
   }
 
   #pruneIn(item: string, delayMs: number): void {
-    this.#pruneAt.set(item, this.#init.wallMs() + delayMs);
+    const atMs = this.#init.wallMs() + delayMs;
+    this.#pruneAt.set(item, atMs);
+    this.#nextPruneMs = Math.min(this.#nextPruneMs, atMs);
   }
 
   /** The parts that a current version uses, except those that this device owns and stores. */

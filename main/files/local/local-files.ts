@@ -13,6 +13,7 @@ import { withLocalCopies } from './offline-engine.ts';
 import { OwnStore } from './own-store.ts';
 import { presenceOf } from './presence.ts';
 import { Renames } from './renames.ts';
+import { OBSTACLES } from './work-queue.ts';
 
 export interface LocalFilesInit {
   readonly engine: Engine;
@@ -56,7 +57,6 @@ export class LocalFiles {
   #comparedMs = 0;
   #restedMs = 0;
   #placement: string | undefined;
-  #blockedBy: Report['blockedBy'] = null;
 
   private constructor(init: LocalFilesInit, choices: Choices) {
     const { engine, ownership, store, team, self, roomBytes } = init;
@@ -82,15 +82,11 @@ export class LocalFiles {
       ownership,
       signal: this.#stopped.signal,
       onError: (error: unknown) => this.#failed(error),
-      onBlocked: (reason: Report['blockedBy']) => {
-        this.#blockedBy = reason;
-        onChange();
-      },
+      onChange,
     };
     this.#fetcher = new Fetcher({
       ...shared,
       own,
-      onChange,
       parts: new Parts(engine, copies),
       isKept: (name) => choices.keptAs(name) !== null,
       onLost: (name) => this.#follower.queue.add({ ...name, isLost: true }),
@@ -121,15 +117,14 @@ export class LocalFiles {
   async report(): Promise<Report> {
     await this.copies.loaded;
     const { bytes, evictableBytes } = this.copies.ledger;
-    const waiting = this.#follower.queue.size + this.#fetcher.queue.size;
-    const isBlocked = this.#follower.queue.hasFailed || this.#fetcher.queue.size > 0;
+    const queues = [this.#follower.queue, this.#fetcher.queue];
     return {
       bytes,
       keptBytes: bytes - evictableBytes,
       bytesMax: this.#choices.bytesMax,
       kept: this.#choices.places,
-      waiting,
-      blockedBy: isBlocked ? this.#blockedBy : null,
+      waiting: queues.reduce((sum, { size }) => sum + size, 0),
+      blockedBy: OBSTACLES.find((one) => queues.some((queue) => queue.isBlockedBy(one))) ?? null,
       storesAllParts: this.#init.ownership.ownsAll(PARTS_BUCKET),
     };
   }

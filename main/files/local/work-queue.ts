@@ -1,12 +1,25 @@
 /** Works on keys one at a time. A key that is added twice runs once, and one that fails is retried with backoff. */
-import type { KeyName } from '../../contract/index.ts';
+import type { KeyName, LocalCopies } from '../../contract/index.ts';
+
+export type Obstacle = NonNullable<LocalCopies['blockedBy']>;
+/** The most urgent comes first. */
+export const OBSTACLES: readonly Obstacle[] = ['disk-full', 'offline-devices'];
+/** Any result but `done` is retried. */
+export type Progress = 'done' | 'later' | Obstacle;
+
+export interface QueueEvents {
+  /** Called after each task. */
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+}
 
 const FIRST_WAIT_MS = 1_000;
 const WAIT_MS_MAX = 300_000;
 
 export class WorkQueue<Task extends KeyName> {
-  readonly #work: (task: Task) => Promise<boolean>;
-  readonly #onError: (error: unknown) => void;
+  readonly #work: (task: Task) => Promise<Progress>;
+  readonly #events: QueueEvents;
+  readonly #blocked = { 'disk-full': new Set<string>(), 'offline-devices': new Set<string>() };
   readonly #waiting = new Map<string, Task>();
   readonly #failed = new Map<string, Task>();
   #current: string | undefined;
@@ -15,18 +28,18 @@ export class WorkQueue<Task extends KeyName> {
   #waitMs = FIRST_WAIT_MS;
   #isStopped = false;
 
-  /** @param work Returns false, or throws, if the task has to be retried. */
-  constructor(work: (task: Task) => Promise<boolean>, onError: (error: unknown) => void) {
+  constructor(work: (task: Task) => Promise<Progress>, events: QueueEvents) {
     this.#work = work;
-    this.#onError = onError;
+    this.#events = events;
   }
 
   get size(): number {
     return this.#waiting.size + this.#failed.size + Number(this.#current !== undefined);
   }
 
-  get hasFailed(): boolean {
-    return this.#failed.size > 0;
+  /** Whether the last attempt of any task met this obstacle. */
+  isBlockedBy(obstacle: Obstacle): boolean {
+    return this.#blocked[obstacle].size > 0;
   }
 
   has(name: KeyName): boolean {
@@ -73,9 +86,15 @@ export class WorkQueue<Task extends KeyName> {
     for (const [id, task] of this.#waiting) {
       this.#waiting.delete(id);
       this.#current = id;
-      const isDone = await this.#work(task).catch((error: unknown) => (this.#onError(error), false));
+      const progress = await this.#work(task).catch((error: unknown): Progress => {
+        this.#events.onError(error);
+        return 'later';
+      });
+      for (const ids of Object.values(this.#blocked)) ids.delete(id);
+      if (progress !== 'done' && progress !== 'later') this.#blocked[progress].add(id);
+      this.#events.onChange();
       const again = this.#waiting.get(id);
-      if (!isDone) (again === undefined ? this.#failed : this.#waiting).set(id, { ...task, ...again });
+      if (progress !== 'done') (again === undefined ? this.#failed : this.#waiting).set(id, { ...task, ...again });
     }
     [this.#current, this.#running] = [undefined, undefined];
     if (this.#failed.size === 0) this.#waitMs = FIRST_WAIT_MS;

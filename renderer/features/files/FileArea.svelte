@@ -15,6 +15,7 @@
   import EditStatus from './editing/EditStatus.svelte';
   import FileVersions from './editing/FileVersions.svelte';
   import { openWorkingCopy } from './editing/working-copies.svelte.ts';
+  import LocalLine from '../local/LocalLine.svelte';
   import PdfPreview from './PdfPreview.svelte';
   import { t } from './messages.ts';
 
@@ -113,6 +114,7 @@
       <Download size={16} aria-hidden="true" />{t('saveAs')}
     </Button>
   </div>
+  {#if !app.isPhone}<LocalLine {name} />{/if}
   {#if file.transferError !== ''}<p class="trouble" role="alert">{file.transferError}</p>{/if}
   {#if file.previewError !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.previewError}</p>{/if}
   {#if file.status !== ''}<p class="said" role="status">{visible(file.status)}</p>{/if}

@@ -20,6 +20,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions, type FolderAction } from './folder-actions.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { loadLocal, localParts } from '../local/lazy.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -49,7 +50,7 @@
   });
 </script>
 
-<DropdownMenu.Root>
+<DropdownMenu.Root onOpenChange={() => app.isPhone || loadLocal(app)}>
   <DropdownMenu.Trigger
     class="menu-trigger"
     aria-label={t('folderMenu')}
@@ -93,6 +94,8 @@
           <Table2 size={16} aria-hidden="true" />{t('saveExcel')}
         </DropdownMenu.Item>
         <DropdownMenu.Separator class="menu-line" />
+        {@const local = localParts()}
+        {#if local !== undefined}<local.KeepMenuItem {bucket} />{/if}
         {#each folderActions(app, bucket) as { id, label, key, run } (id)}
           {@const Icon = ICONS[id]}
           <DropdownMenu.Item class="menu-item" data-testid={id} onSelect={run}>

@@ -24,6 +24,7 @@
   import { LIST_ORDERS, readListOrder, saveListOrder, type ListOrder } from './list-order.ts';
   import { ListSelection } from './list-selection.svelte.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { loadLocal, localParts } from '../local/lazy.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -127,6 +128,7 @@
       },
       note && { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(note) },
       note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
+      localParts()?.localFilesOf(app).actionFor(commands.items),
       !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
       { id: 'delete', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
     ];
@@ -187,6 +189,7 @@
   /** Preload the editor once the rows are shown. */
   $effect(() => {
     if (!browser.loading) prefetchEditors();
+    if (!browser.loading && !app.isPhone) void loadLocal(app);
   });
   $effect(() => {
     if (!browser.loading && openKey === undefined) folder.chooseDefault(browser.entries);

@@ -15,6 +15,7 @@
   import { dropInto } from './dragging.ts';
   import CopiesMark from './CopiesMark.svelte';
   import ThingIcon from './KindIcon.svelte';
+  import { localParts } from '../local/lazy.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -49,6 +50,7 @@
         ? `${fileKindLabel(row.contentType) ?? kindLabel}, ${formatSize(row.size)}`
         : lines.of(row),
   );
+  const local = $derived(localParts());
   const sum = $derived(row === null ? undefined : copies.of(row.key));
   const inConflict = $derived(
     folder === null
@@ -102,6 +104,7 @@
   {/if}
   {#if folder !== null}
     <span class="end">
+      {#if local !== undefined}<local.LocalMark bucket={browser.bucket} {entry} />{/if}
       {folder.keys}{folder.isSkipped ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
         size={14}
         aria-hidden="true"
@@ -109,12 +112,15 @@
     </span>
   {:else if row !== null}
     <span class="end"><RelativeTime at={row.writtenAt} /></span>
-    <span
-      class="detail"
-      title={t('writtenBy', { name: writerText(app.writerOf(row.writtenBy)) })}
-      data-testid="key-line"
-    >
-      {line ?? ''}
+    <span class="detail">
+      <span
+        class="line"
+        title={t('writtenBy', { name: writerText(app.writerOf(row.writtenBy)) })}
+        data-testid="key-line"
+      >
+        {line ?? ''}
+      </span>
+      {#if local !== undefined}<local.LocalMark bucket={browser.bucket} {entry} />{/if}
     </span>
     <!-- Pointer only; the keyboard shortcut is c. Screen readers would read a button as part of the option's name. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
@@ -214,7 +220,12 @@
     font-variant-numeric: tabular-nums;
   }
   .detail {
+    display: flex;
     grid-column: 2 / 4;
+    gap: var(--space-2);
+    overflow: hidden;
+  }
+  .line {
     /* Reserves space for the summary, which loads later. */
     min-height: 1lh;
     overflow: hidden;

@@ -4,6 +4,7 @@
   import { messageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
+  import KeptFiles from '../local/KeptFiles.svelte';
   import DeviceSpace from './DeviceSpace.svelte';
   import EmptyingBanner from './EmptyingBanner.svelte';
   import EmptyTrashDialog from './EmptyTrashDialog.svelte';
@@ -45,6 +46,7 @@
   />
 {:else}
   <DeviceSpace device={report.device} />
+  <KeptFiles />
   <TeamSpace {report} onEmpty={() => (isAsking = true)} />
 {/if}
 {#if isAsking}<EmptyTrashDialog scope={{}} onClose={() => (isAsking = false)} />{/if}

@@ -28,7 +28,11 @@ const ON_COMPUTERS = [
   'endEdit',
   'everywhere',
   'keepFolder',
+  'keepLocal',
+  'limitLocalCopies',
   'linkFile',
+  'localCopies',
+  'localFiles',
   'openDoor',
   'setBucket',
 ];

@@ -1,0 +1,99 @@
+<script lang="ts">
+  /** The settings for local copies: their limit, and the files and folders that this device keeps. */
+  import { File, Folder } from '@lucide/svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { formatSize } from '../../ui/size.ts';
+  import { localFilesOf, movableOfPlace } from './local-files.svelte.ts';
+  import { blockedText } from './state-text.ts';
+  import { t } from './messages.ts';
+
+  const GIGABYTE = 1_000_000_000;
+  const id = $props.id();
+  const local = localFilesOf(getApp());
+  const { report } = $derived(local);
+  const saved = $derived(report && Number((report.bytesMax / GIGABYTE).toFixed(2)));
+  let gigabytes = $derived(saved);
+  const bytesMax = $derived(Math.round((gigabytes ?? -1) * GIGABYTE));
+  const canSave = $derived(gigabytes !== saved && bytesMax >= 0 && Number.isSafeInteger(bytesMax));
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    if (canSave) void local.limit(bytesMax);
+  }
+</script>
+
+{#if report !== null}
+  <section aria-labelledby={id} data-testid="kept-files">
+    <h2 {id}>{t('heading')}</h2>
+    <p>{t('explanation')} {report.storesAllParts ? t('storesAll') : ''}</p>
+    <p data-testid="kept-usage">
+      {t('usage', { kept: formatSize(report.keptBytes), other: formatSize(report.bytes - report.keptBytes) })}
+      {report.waiting > 0 ? t('waiting', { count: report.waiting }) : ''}
+    </p>
+    {#if report.blockedBy !== null}<p class="blocked" role="status">{blockedText(report)}</p>{/if}
+    <form {onsubmit}>
+      <label for="{id}-limit">{t('limit')}</label>
+      <input id="{id}-limit" type="number" min="0" step="any" bind:value={gigabytes} data-testid="local-limit" />
+      <Button type="submit" disabled={!canSave} data-testid="local-limit-save">{t('saveLimit')}</Button>
+    </form>
+    {#if report.kept.length === 0}
+      <p>{t('nothingKept')}</p>
+    {:else}
+      <ul>
+        {#each report.kept.map(movableOfPlace) as item (JSON.stringify(item))}
+          {@const name = visible(item.key === '' ? item.bucket : `${item.bucket}/${item.key}`)}
+          {@const Icon = item.isFolder ? Folder : File}
+          <li data-testid="kept-place">
+            <Icon size={16} aria-hidden="true" /><span>{name}</span>
+            <Button variant="ghost" aria-label={t('stopNamed', { name })} onclick={() => void local.keep([item], false)}>
+              {t('stop')}
+            </Button>
+          </li>
+        {/each}
+      </ul>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-3);
+  }
+  p {
+    color: var(--text-muted);
+  }
+  .blocked {
+    color: var(--warn);
+  }
+  form,
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-3);
+  }
+  label,
+  span {
+    flex: 1 1 10rem;
+    overflow-wrap: anywhere;
+  }
+  input {
+    width: 6rem;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+  }
+  ul {
+    list-style: none;
+  }
+  li {
+    padding: var(--space-1) 0;
+    border-bottom: 1px solid var(--line);
+  }
+</style>
