@@ -18,7 +18,11 @@ import { trashItems, type TrashItem } from './trash-items.ts';
 export interface TrashHost extends EngineHost {
   readonly dataDir: string;
   counts(): StoreCounts;
-  readonly session: { readonly emptyings: Emptyings; readonly local: Pick<LocalFiles, 'report'>; readonly level: Pick<TeamLevel, 'reach' | 'behind'> };
+  readonly session: {
+    readonly emptyings: Emptyings;
+    readonly local: Pick<LocalFiles, 'report'>;
+    readonly level: Pick<TeamLevel, 'reach' | 'behind'>;
+  };
 }
 
 const scope = {

@@ -11,7 +11,11 @@ import { EDITING_DIR } from '../shared/editing.ts';
 const FILES_AT_ONCE = 16;
 
 /** @param copiedBytes The size of the local copies, which are too many to scan. */
-export async function deviceSpace(dataDir: string, { fileBytes }: StoreCounts, copiedBytes: number): Promise<DeviceSpace> {
+export async function deviceSpace(
+  dataDir: string,
+  { fileBytes }: StoreCounts,
+  copiedBytes: number,
+): Promise<DeviceSpace> {
   const archived = (await readdir(dataDir)).filter((name) => name.startsWith(`${STORE_DIR}.`));
   const disk = await statfs(dataDir).catch(() => undefined);
   const bytesInAll = async (names: readonly string[]): Promise<number> =>

@@ -80,7 +80,8 @@ function afterPut(init: OfflineInit, put: CommandOf<'put'>, outcome: Outcome): O
 
 function afterGet(init: OfflineInit, get: CommandOf<'get'>, outcome: Outcome): Outcome | Promise<Outcome> {
   if (outcome.kind === 'read' && outcome.siblings.length > 0) {
-    if (!wantsCopy(init, get, outcome.siblings)) return outcome;
+    // A client's read always sets `isHere`. The previews of a list do not, and do not count as opening a file.
+    if (get.isHere === undefined || !wantsCopy(init, get, outcome.siblings)) return outcome;
     const record = init.copies.ledger.recordOf(get);
     if (record !== undefined) void init.copies.use(record.item);
     if (record?.dots.join() !== outcome.siblings.map(({ dot }) => dot).join()) init.follower.track(get);

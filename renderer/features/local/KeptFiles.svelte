@@ -47,7 +47,11 @@
           {@const Icon = item.isFolder ? Folder : File}
           <li data-testid="kept-place">
             <Icon size={16} aria-hidden="true" /><span>{name}</span>
-            <Button variant="ghost" aria-label={t('stopNamed', { name })} onclick={() => void local.keep([item], false)}>
+            <Button
+              variant="ghost"
+              aria-label={t('stopNamed', { name })}
+              onclick={() => void local.keep([item], false)}
+            >
               {t('stop')}
             </Button>
           </li>

@@ -197,5 +197,11 @@ test('FI-57 FI-52 fetching reports offline holders and a full disk, and then fet
   assert.equal(await ada.partCount(other), 0, 'other copies make room first');
   ada.state.diskBytes = Infinity;
   await ada.copies.keepPart(file.id, file.parts[1] ?? assert.fail(), file.contents[1] ?? assert.fail(), 'read');
-  assert.deepEqual([await attempt(), fetched], [[[], 4, 0], [0, 2, 3]]);
+  assert.deepEqual(
+    [await attempt(), fetched],
+    [
+      [[], 4, 0],
+      [0, 2, 3],
+    ],
+  );
 });

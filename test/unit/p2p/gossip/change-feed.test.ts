@@ -11,7 +11,8 @@ const OTHERS = ['ben', 'cleo', 'dan', 'eve'];
 function team() {
   const node = testNode({ others: OTHERS });
   node.start(NOW);
-  const connect = (member: string) => node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, NOW);
+  const connect = (member: string) =>
+    node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, NOW);
   connect('ben');
   return { node, connect };
 }
