@@ -281,6 +281,10 @@ export class App {
       this.firstPage.drop();
       this.readAhead.drop();
     }
+    this.#refreshAfter(event);
+  }
+
+  #refreshAfter(event: ApiEvent): void {
     switch (event.type) {
       case 'team':
       case 'missed':
@@ -308,6 +312,7 @@ export class App {
         return;
       case 'job':
       case 'trash':
+      case 'local':
       case 'door':
       case 'activity':
       case 'phones':

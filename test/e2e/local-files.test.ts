@@ -38,7 +38,7 @@ test('FI-59 the window shows which files are here, keeps them, and opens them al
   for (const key of [roof, 'Garden/']) {
     await row(key).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Keep on this device' }).click();
-    await marked(key, 'Kept here');
+    await marked(key, key === roof ? 'Kept here' : 'Kept');
   }
   await marked(cellar, 'Elsewhere');
   await page.getByTestId('bucket-menu').click();

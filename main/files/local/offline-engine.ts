@@ -74,7 +74,7 @@ function afterPut(init: OfflineInit, put: CommandOf<'put'>, outcome: Outcome): O
   if (outcome.kind !== 'written') return outcome;
   if (wantsCopy(init, put, [put])) init.follower.track(put);
   // A write that reached no owner is reported by nobody.
-  else if (outcome.hereOnly) init.follower.changed(put);
+  else init.follower.changed(put);
   return outcome;
 }
 

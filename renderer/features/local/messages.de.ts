@@ -5,6 +5,7 @@ export default {
   localFiles: {
     here: 'Hier',
     kept: 'Bleibt hier',
+    keptFolder: 'Wird behalten',
     fetching: 'Wird geholt',
     partly: 'Teilweise hier',
     elsewhere: 'Woanders',
@@ -27,7 +28,7 @@ export default {
     heading: 'Dateien, die auf diesem Gerät bleiben',
     explanation:
       'Dateien, die Sie hinzufügen oder öffnen, bleiben bis zu einer Grenze auf diesem Gerät. Behaltene Dateien bleiben immer.',
-    storesAll: 'In einem Team dieser Größe speichert dieses Gerät ohnehin jede Datei.',
+    storesAll: 'In einem Team dieser Größe speichert dieses Gerät ohnehin den Inhalt aller großen Dateien.',
     usage: 'Behalten: { $kept }. Hinzugefügt oder geöffnet: { $other }.',
     limit: 'Grenze für hinzugefügte und geöffnete Dateien, in GB',
     saveLimit: 'Grenze speichern',

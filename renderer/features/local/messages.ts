@@ -3,6 +3,7 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('localFiles', {
   here: 'Here',
   kept: 'Kept here',
+  keptFolder: 'Kept',
   fetching: 'Fetching',
   partly: 'Partly here',
   elsewhere: 'Elsewhere',
@@ -24,7 +25,7 @@ export const t = translator('localFiles', {
   commandGroup: 'File',
   heading: 'Files kept on this device',
   explanation: 'Files that you add or open stay on this device up to a limit. Kept files always stay.',
-  storesAll: 'In a team of this size, this device stores every file anyway.',
+  storesAll: 'In a team of this size, this device stores the contents of all large files anyway.',
   usage: 'Kept: { $kept }. Added or opened: { $other }.',
   limit: 'Limit for added and opened files, in GB',
   saveLimit: 'Save limit',
