@@ -14,6 +14,7 @@ export {
   withWrite,
 } from './causality/causal-context.ts';
 export type { CausalContext } from './causality/causal-context.ts';
+export { copyWithHeadroom } from './bytes/headroom.ts';
 export { compareText } from './bytes/text-order.ts';
 export { parseDot } from './causality/dot.ts';
 export { MARK_PREFIX, withoutMarks } from './causality/marks.ts';

@@ -6,6 +6,7 @@
  *
  * A file exists only once its manifest is written. Neither direction buffers more than a few parts.
  */
+import { copyWithHeadroom } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, WriteResult } from '../contract/index.ts';
 import { ChunkedLayout } from './chunked/chunked-layout.ts';
@@ -331,7 +332,7 @@ export class Files {
         // Recheck free space periodically: the file's size may be unknown, and other writes use the disk too.
         if (added % LOOK_EVERY === 0) await this.#mustHaveRoom();
         const writing = quiet(
-          this.#writePart(upload.id, own, Buffer.from(bytes), { ...w, isAwaited: added > 1 }).then(
+          this.#writePart(upload.id, own, copyWithHeadroom(bytes, allocate), { ...w, isAwaited: added > 1 }).then(
             () => void underWay.delete(writing),
           ),
         );
@@ -363,6 +364,10 @@ export class Files {
 /** @throws ApiError `VALUE_TOO_LARGE`. */
 export function checkFileSize(size: number): void {
   if (size > FILE_BYTES_MAX) throw tooLarge();
+}
+
+function allocate(length: number): Buffer {
+  return Buffer.allocUnsafeSlow(length);
 }
 
 function cutOf({ generation }: UploadName): Cut {

@@ -82,7 +82,8 @@ export class Parts {
     const part = parts[index];
     if (part === undefined) throw new RangeError(`A file of ${parts.length} parts has none with the number ${index}.`);
     const { key, hash } = part;
-    const isGood = (bytes: Uint8Array): boolean => hash.equals(sha256(bytes));
+    const goodIn = (read: Outcome): Uint8Array | undefined =>
+      read.kind === 'read' ? read.siblings.find(({ value }) => value && hash.equals(sha256(value)))?.value : undefined;
     const copy = await this.#local?.readPart(id, part);
     if (copy !== undefined) return copy;
     const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
@@ -90,13 +91,12 @@ export class Parts {
       this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
     // Parts are immutable, so a local copy with the right hash needs no quorum.
     const first = await ask(true);
-    const isOther = first.kind === 'read' && !first.siblings.some(({ value }) => value !== undefined && isGood(value));
-    const outcome = isOther ? await ask(false) : first;
+    const local = goodIn(first);
+    const outcome = first.kind === 'read' && local === undefined ? await ask(false) : first;
     const position = { part: String(index + 1), parts: String(parts.length) };
     if (outcome.kind === 'unreachable')
       throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
-    const { siblings } = expect(outcome, 'read');
-    const good = siblings.find(({ value }) => value !== undefined && isGood(value))?.value;
+    const good = local ?? goodIn(expect(outcome, 'read'));
     if (good !== undefined) {
       await this.#local?.keepPart(id, part, good, 'read');
       return Buffer.from(good.buffer, good.byteOffset, good.byteLength);

@@ -3,7 +3,7 @@ import './older-node.ts';
 import { spawn } from 'node:child_process';
 import { openLog } from '../engine/log.ts';
 import type { Parts } from '../engine/engine.ts';
-import { setHeapFlags } from './heap-flags.ts';
+import { tuneHeap } from './heap.ts';
 import { startMember } from './member.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts';
 import { parseStartOptions, type StartOptions } from '../device/options.ts';
@@ -42,7 +42,7 @@ export async function start(
       await member.stop();
       throw error;
     });
-    setHeapFlags();
+    tuneHeap();
     process.stdout.write(`${JSON.stringify(member.ready)}\n`);
     if (options.open && member.ready.ui !== null) openBrowser(member.ready.ui);
     await stopAsked;

@@ -2,7 +2,7 @@
 import { openSession } from '../api/socket/frames.ts';
 import { KeychainProxy } from '../device/keychain-proxy.ts';
 import { openLog } from '../engine/log.ts';
-import { setHeapFlags } from './heap-flags.ts';
+import { tuneHeap } from './heap.ts';
 import { startMember, type Member } from './member.ts';
 import { parseStartOptions } from '../device/options.ts';
 import { askGiven, takePassphrase } from '../device/passphrase.ts';
@@ -65,7 +65,7 @@ async function main(): Promise<void> {
     parent.postMessage({ type, ...ready });
     // `ready` is sent first, so that the window can show local data before the network is up.
     await member.online;
-    setHeapFlags();
+    tuneHeap();
   } catch (error) {
     fail(parent, error);
   }

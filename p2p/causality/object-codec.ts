@@ -9,6 +9,8 @@
 import { CONTENT_TYPE_BYTES_MAX, MEMBER_BYTES_MAX, WRITE_ID_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
+import { joinPieces } from '../bytes/headroom.ts';
+import { PieceWriter } from '../bytes/piece-writer.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import type { ActorId, Dot, KeyRef } from '../types.ts';
 import { readActor, writeActor } from './actor-codec.ts';
@@ -30,10 +32,11 @@ export const HAS_STAMP = 1;
 export const HAS_REPLACED = 2;
 
 export function encodeObject(object: KeyObject): Uint8Array {
-  const writer = new ByteWriter().u8(VERSION);
+  const writer = new PieceWriter().u8(VERSION);
   writeClocks(writer, object);
   for (const sibling of object.siblings) writeSibling(writer, sibling);
-  return writer.finish();
+  const written = writer.finishPieces();
+  return written instanceof Uint8Array ? written : joinPieces(written);
 }
 
 /** @throws MalformedError */

@@ -1,0 +1,51 @@
+/**
+ * Adapts V8's garbage collection to file transfers, which allocate many large buffers and few objects.
+ *
+ * By default V8 starts a minor collection only after 128 MiB of new buffers, but counts them against the limit of the
+ * old generation, which in a quiet process is a few MiB away. A transfer then causes a full collection for every few
+ * parts. After the transfer, nothing collects its last buffers for minutes.
+ */
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+
+const FLAGS: readonly string[] = [
+  // A minor collection starts when new buffers reach four times this size. The young generation keeps its size.
+  '--scavenger-max-new-space-capacity-mb=3',
+  // The old generation may triple between full collections. V8 itself picks a factor from 1.1 to 4.
+  '--heap-growing-percent=200',
+  // Opening the search index does not make V8 optimize SQLite, which costs 15 MiB. Real indexing still does.
+  '--wasm-tiering-budget=200000000',
+];
+/** Older versions may lack a flag, and print an error for it. */
+const V8_MAJOR_MIN = 13;
+const CHECK_EVERY_MS = 10_000;
+/** Less growth of the buffers is not worth a collection. */
+const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
+/** A process is idle below this event loop utilization. */
+const IDLE_SHARE = 0.02;
+
+/** Call this once, after startup, because V8 rejects code that was cached under other flags. */
+export function tuneHeap(checkEveryMs = CHECK_EVERY_MS): void {
+  if (Number.parseInt(process.versions.v8, 10) < V8_MAJOR_MIN) return;
+  for (const flag of FLAGS) setFlagsFromString(flag);
+  let [liveBytes, loop] = [bufferBytes(), performance.eventLoopUtilization()];
+  setInterval(() => {
+    const isIdle = performance.eventLoopUtilization(loop).utilization < IDLE_SHARE;
+    liveBytes = Math.min(liveBytes, bufferBytes());
+    if (isIdle && bufferBytes() - liveBytes >= GARBAGE_BYTES_MIN) {
+      collect();
+      liveBytes = bufferBytes();
+    }
+    loop = performance.eventLoopUtilization();
+  }, checkEveryMs).unref();
+}
+
+function bufferBytes(): number {
+  return getHeapStatistics().external_memory;
+}
+
+function collect(): void {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  setFlagsFromString('--no-expose-gc');
+}
