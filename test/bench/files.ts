@@ -18,6 +18,7 @@ import { Phases, PHASES, type Row } from './files/phases.ts';
 import { startRingleafPair } from './files/ringleaf-pair.ts';
 import { startSyncthingPair } from './files/syncthing-pair.ts';
 
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const { values: options } = parseArgs({
   options: {
     phases: { type: 'string', default: PHASES.join(',') },
@@ -58,6 +59,12 @@ async function compare(): Promise<void> {
 async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly Row[]> {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-bench-'));
   let pair: Pair | undefined;
+  const cleanUp = async (): Promise<void> => {
+    await pair?.stop();
+    await rm(dir, { recursive: true, force: true });
+  };
+  const interrupted = (): void => void cleanUp().finally(() => process.exit(1));
+  for (const signal of SIGNALS) process.once(signal, interrupted);
   try {
     pair = await start(dir);
     const steps = new Phases(pair, join(dir, 'source'), Number(options.mib));
@@ -65,12 +72,14 @@ async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly 
     const rows: Row[] = [];
     for (const phase of phases) {
       console.error(`${pair.name} (processes ${pair.pids().join(', ')}): ${phase}`);
-      rows.push(...(await steps[phase]()));
+      const measured = await steps[phase]();
+      for (const { label, value } of measured) console.error(`  ${label}: ${shown(value)}`);
+      rows.push(...measured);
     }
     return rows;
   } finally {
-    await pair?.stop();
-    await rm(dir, { recursive: true, force: true });
+    for (const signal of SIGNALS) process.off(signal, interrupted);
+    await cleanUp();
   }
 }
 

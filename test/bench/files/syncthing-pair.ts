@@ -76,7 +76,7 @@ function serve({ dir }: Device, program: string): ChildProcess {
 }
 
 async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  if (child.exitCode === null && child.kill(signal)) await once(child, 'exit');
+  if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'exit');
 }
 
 function rest({ dir }: Device, method: string, path: string): Promise<Answer> {
