@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { DoctorReport } from '../../main/contract/doctor-report.ts';
 import type { LevelInfo } from '../../main/contract/index.ts';
 import { provideRelease } from '../provide/release.ts';
+import { databaseBytes, partFilesOf } from '../unit/storage/parts/part-samples.ts';
 import {
   LAUNCHER,
   removeDir,
@@ -179,4 +180,16 @@ test('MB-171 FI-80 an older member that was admitted apart keeps files cut by co
   await Promise.all([cy.stop(), dan.stop(), apart.stop()]);
   const alone = await start('apart', []);
   for (const key of ['fetched', 'repaired']) await assertOpens(alone, key, '?r=1');
+});
+
+test('ST-161 ST-132 the files of an older release migrate, and that release then refuses the folder', async () => {
+  const old = await start('migrating', FOUNDING, released);
+  await writeToAll(old, `${FILES}/film`, { body: BYTES });
+  await old.stop();
+  const [updated, store] = [await start('migrating', []), join(dir, 'migrating', 'store')];
+  await soon(async () => assert.deepEqual([partFilesOf(store).length, databaseBytes(store) < 100_000], [6, true]));
+  await assertOpens(updated, 'film');
+  await updated.stop();
+  await assert.rejects(start('migrating', [], released), /version 3, this program reads up to 2: update the program/);
+  await assertOpens(await start('migrating', []), 'film');
 });

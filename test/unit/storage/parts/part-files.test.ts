@@ -68,7 +68,10 @@ test('ST-151 an object and its hints share a file, which goes with the last of t
   await store.commit([putPart(2)]);
   await Promise.all([store.commit([deletePart(2)]), store.commit([hintPart('ada', 2)])]);
   const [hint] = await store.hints(hintsFor('ada'));
-  assert.deepEqual(hint?.object, partBytes(2), 'a hint outlives the file that it was about to share');
+  assert.ok(
+    hint !== undefined && Buffer.compare(hint.object, partBytes(2)) === 0,
+    'a hint outlives the file that it was about to share',
+  );
   await store.close();
 });
 
@@ -238,14 +241,13 @@ test('ST-158 the sweep removes orphans, keeps files in use, and reports missing 
 
 test('ST-158 a file that cannot be removed at once is swept', async (t) => {
   const dir = storeDir(t);
-  let isBusy = true;
+  let refusals = 3;
   const partDisk = watchedDisk((step) =>
-    step === 'unlink' && isBusy ? Promise.reject(systemError('EBUSY')) : undefined,
+    step === 'unlink' && (refusals -= 1) >= 0 ? Promise.reject(systemError('EBUSY')) : undefined,
   );
-  const store = await openStore({ dir, partDisk, maintenanceDelayMs: 10 });
+  const store = await openStore({ dir, partDisk, maintenanceDelayMs: 0 });
   await store.commit([putPart(1)]);
   await store.commit([deletePart(1)]);
-  isBusy = false;
   await soon(async () => assert.deepEqual(partFilesOf(dir), []));
   await store.close();
 });
