@@ -12,6 +12,7 @@ import { screenshotThemes } from './story.ts';
 const stage = setStage(2);
 
 test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is emptied', TIMEOUT, async () => {
+  const t0 = Date.now();await soon(async () => assert.equal((await stage.member().ask('DELETE', '/v1/trash')).status, 200));console.log('LEVEL', Date.now()-t0);
   const film = (key: string, ...versions: readonly (Uint8Array | null)[]) =>
     writeInTurn([stage.member()], { bucket: 'Films', key, contentType: 'video/mp4', versions });
   await film('Harvest.mp4', randomBytes(2_000_000), randomBytes(3_000_000));

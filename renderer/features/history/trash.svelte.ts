@@ -140,11 +140,10 @@ export class Trash {
     if (!isChange(event) || event.bucket !== this.bucket) return;
     const { key } = event;
     const load = this.#load;
-    const page = await this.#page(key, 1).catch(() => null);
-    if (page === null || load !== this.#load) return;
-    const [row] = page.keys;
+    const row = (await this.#page(key, 1).catch(() => null))?.keys[0];
+    if (row === undefined || load !== this.#load) return;
     const isBeyond = this.next !== undefined && key > this.next;
-    if (row?.key !== key || !isDeleted(row)) this.rows = withoutKey(this.rows, key);
+    if (row.key !== key || !isDeleted(row)) this.rows = withoutKey(this.rows, key);
     else if (!isBeyond) this.rows = withRow(this.rows, row);
   }
 }
