@@ -44,7 +44,7 @@ export interface NamedMember {
 
 /** All emptyings whose space is not free yet. */
 export interface Emptying extends TrashAmount {
-  /** The devices that have not confirmed. Empty once all have, while the parts of files are being deleted. */
+  /** The offline devices that are needed, or else those that have not confirmed. Empty while the parts are deleted. */
   readonly waitingFor: readonly NamedMember[];
 }
 

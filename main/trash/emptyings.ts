@@ -32,7 +32,8 @@ interface Open {
 }
 
 const RETRY_FIRST_MS = 250;
-const RETRY_MAX_MS = 10_000;
+const RETRY_FACTOR = 1.5;
+const RETRY_MAX_MS = 60_000;
 
 export class Emptyings {
   readonly #init: EmptyingsInit;
@@ -45,7 +46,7 @@ export class Emptyings {
   /** The latest pass, running or queued. */
   #pass: Promise<void> = Promise.resolve();
   #isQueued = false;
-  #finishing: Promise<void> | undefined;
+  #isFinishing = false;
   #retry: NodeJS.Timeout | undefined;
   #retryMs = RETRY_FIRST_MS;
   #isStopped = false;
@@ -128,7 +129,7 @@ export class Emptyings {
     if (isDone || this.#isStopped) return;
     clearTimeout(this.#retry);
     this.#retry = setTimeout(() => void this.#run(), this.#retryMs).unref();
-    this.#retryMs = Math.min(2 * this.#retryMs, RETRY_MAX_MS);
+    this.#retryMs = Math.min(RETRY_FACTOR * this.#retryMs, RETRY_MAX_MS);
   }
 
   async #advance(): Promise<boolean> {
@@ -156,11 +157,10 @@ export class Emptyings {
     const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
     if (!this.#isFinisher()) return isConfirmed;
     for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
-    const ready = open.filter(({ heard }) => this.#members().every(({ member }) => heard.has(member)));
+    const ready = this.#ready();
     // Deleting many parts takes long, and must not delay the markers that arrive meanwhile.
-    if (ready.length > 0)
-      this.#finishing ??= this.#attempt(() => this.#finish(ready)).finally(() => (this.#finishing = undefined));
-    return isConfirmed && ready.length === 0;
+    if (ready.length > 0 && !this.#isFinishing) void this.#finishInBackground(ready);
+    return isConfirmed;
   }
 
   async #receive(id: string): Promise<Marker | undefined> {
@@ -197,9 +197,24 @@ export class Emptyings {
     return (unconfirmed > 0 || !isWhole) && !peers.some(isFull);
   }
 
+  /** The markers that all members have confirmed. */
+  #ready(): readonly Open[] {
+    const members = this.#members();
+    return this.#open.filter(({ heard }) => members.every(({ member }) => heard.has(member)));
+  }
+
+  async #finishInBackground(ready: readonly Open[]): Promise<void> {
+    this.#isFinishing = true;
+    await this.#attempt(() => this.#finish(ready));
+    this.#isFinishing = false;
+    // Other markers may have become ready meanwhile.
+    if (this.#ready().some(({ id }) => !ready.some((one) => one.id === id))) await this.#run();
+  }
+
   async #finish(ready: readonly Open[]): Promise<boolean> {
     const files = [...new Set(ready.flatMap(({ marker }) => marker.files))];
-    if (files.length > 0 && !(await this.#init.free(files))) return false;
+    // The return of an offline device starts a pass, so only other causes need the timer.
+    if (files.length > 0 && !(await this.#init.free(files))) return this.#members().some(({ isOnline }) => !isOnline);
     for (const { id, marker } of ready) {
       await this.#emptied.add(id, marker);
       await this.#records.write(MARKER + id, undefined);

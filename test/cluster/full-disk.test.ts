@@ -1,44 +1,18 @@
 /** Stores and real members on a small tmpfs in a mount namespace of its own. */
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdir, rm, statfs, writeFile } from 'node:fs/promises';
+import { rm, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { openStore } from '../../storage/index.ts';
 import { deletePart, partBytes, partFilesOf, partRef, putPart } from '../unit/storage/parts/part-samples.ts';
-import { removeDir, type RunningMember, soon, startMember, temporaryDir } from './member-harness.ts';
+import { type RunningMember, soon } from './member-harness.ts';
+import { LINUX, smallDisk } from './small-disk.ts';
 import { allSeeAll, answered, writeToAll } from './team-steps.ts';
 
 const MIB = 1024 * 1024;
 const DISK_BYTES = 100 * MIB;
 const NOTE = '/v1/buckets/notes/keys/plan';
-const LINUX = { skip: process.platform === 'linux' ? false : 'needs mount namespaces' };
-
-/** Mounts a tmpfs at `disk`. Members that `start` starts are killed after the test. */
-async function smallDisk(t: TestContext, bytes: number) {
-  const dir = await temporaryDir();
-  const members: RunningMember[] = [];
-  await mkdir(join(dir, 'disk'));
-  const mount = `mount -t tmpfs -o size=${bytes} tmpfs "$0" && echo mounted && exec cat`;
-  const holder = spawn('unshare', ['--map-root-user', '--mount', 'sh', '-c', mount, join(dir, 'disk')], {
-    stdio: ['pipe', 'pipe', 'inherit'],
-  });
-  t.after(async () => {
-    await Promise.all(members.map((member) => member.kill()));
-    holder.kill();
-    await removeDir(dir);
-  });
-  assert.match(String(await Promise.race([once(holder.stdout, 'data'), once(holder, 'exit')])), /mounted/);
-  const disk = `/proc/${holder.pid}/root${dir}/disk`;
-  const start = async (path: string, name: string, args: readonly string[] = []): Promise<RunningMember> => {
-    const member = await startMember(path, name, args);
-    members.push(member);
-    return member;
-  };
-  return { dir, disk, members, start };
-}
 
 test('ST-142 a member does not fill a small disk, and starts on a full one', LINUX, async (t) => {
   const { dir, disk, members, start } = await smallDisk(t, DISK_BYTES);

@@ -1,8 +1,10 @@
 /** Tests the page on disk space, and emptying the Trash in the window. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { samePlace, soon } from '../cluster/member-harness.ts';
+import { LINUX, smallDisk } from '../cluster/small-disk.ts';
 import { TIMEOUT } from '../patience.ts';
 import { writeInTurn } from './apart.ts';
 import { assertUsable, close, goTo } from './browser.ts';
@@ -12,7 +14,6 @@ import { screenshotThemes } from './story.ts';
 const stage = setStage(2);
 
 test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is emptied', TIMEOUT, async () => {
-  const t0 = Date.now();await soon(async () => assert.equal((await stage.member().ask('DELETE', '/v1/trash')).status, 200));console.log('LEVEL', Date.now()-t0);
   const film = (key: string, ...versions: readonly (Uint8Array | null)[]) =>
     writeInTurn([stage.member()], { bucket: 'Films', key, contentType: 'video/mp4', versions });
   await film('Harvest.mp4', randomBytes(2_000_000), randomBytes(3_000_000));
@@ -50,5 +51,17 @@ test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is
   await stage.startAgain(1, samePlace(stage.member(1)));
   await page.getByTestId('emptying').waitFor({ state: 'detached' });
   await page.getByTestId('space-fileParts').filter({ hasText: '5.0 MB' }).waitFor();
+  await close(opened);
+});
+
+test('WN-272 the banner about a low disk leads to the page on disk space', { ...TIMEOUT, ...LINUX }, async (t) => {
+  const { disk, start } = await smallDisk(t, 100 * 1024 * 1024);
+  const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();
+  await start(join(disk, 'd'), 'small', ['--join', invite]);
+  const opened = await stage.open();
+  const { page } = opened;
+  await page.getByTestId('warning').filter({ hasText: 'low on disk space' }).getByTestId('show-space').click();
+  await page.getByTestId('device-space').waitFor();
+  await assertUsable(page, 'the banner about a low disk');
   await close(opened);
 });
