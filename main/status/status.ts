@@ -43,7 +43,6 @@ export function statusFrom(source: StatusSource): Status {
   const repair = engine?.antiEntropy();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
-  const low = condition.lowDisks ?? [];
   const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom)];
   return {
     memberId: source.memberId,
@@ -73,12 +72,7 @@ export function statusFrom(source: StatusSource): Status {
     },
     transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
-    disk: {
-      readOnly: counts.readOnly ?? null,
-      corruptRecords: counts.corrupt,
-      scrub: scrubFrom(engine),
-      ...(low.length > 0 && { low }),
-    },
+    disk: diskFrom(counts, engine, condition.lowDisks),
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
     closing: closingFrom(source),
@@ -86,6 +80,11 @@ export function statusFrom(source: StatusSource): Status {
     warningPhrases: warnings,
     ...setAsideFrom(source),
   };
+}
+
+function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly string[] = []): Status['disk'] {
+  const { readOnly = null, corrupt } = counts;
+  return { readOnly, corruptRecords: corrupt, scrub: scrubFrom(engine), ...(low.length > 0 && { low }) };
 }
 
 export function levelFrom(source: StatusSource): Pick<Status, 'level'> {

@@ -32,4 +32,3 @@ export async function smallDisk(t: TestContext, bytes: number) {
   };
   return { dir, disk, members, start };
 }
-

@@ -30,7 +30,11 @@ async function setUp(t: TestContext) {
     onNotice: (handler: typeof noticed) => ((noticed = handler), () => undefined),
     members: () => [
       { record: { member: 'ada', status: 'up' }, liveness: 'alive', hintsFor: 0 },
-      { record: { member: 'ben', status: 'up' }, liveness: world.isBenOnline ? 'alive' : 'down', hintsFor: world.hints },
+      {
+        record: { member: 'ben', status: 'up' },
+        liveness: world.isBenOnline ? 'alive' : 'down',
+        hintsFor: world.hints,
+      },
       { record: { member: 'cleo', status: 'left' }, liveness: 'down', hintsFor: 0 },
     ],
     writes: () => ({ unconfirmed: world.unconfirmed, isWhole: true }),
