@@ -14,8 +14,9 @@ export function stateText(file: LocalFile): string {
   const mark = markOf(file);
   const sizes = { done: formatSize(file.bytesHere), total: formatSize(file.size) };
   if (mark === 'partly') return t('partlyText', sizes);
-  if (mark === 'fetching' && file.size > 0) return t('fetchingSizeText', sizes);
-  return t(mark === 'kept' && file.kept === 'folder' ? 'keptWithFolderText' : `${mark}Text`);
+  if (mark === 'fetching') return file.size > 0 ? t('fetchingSizeText', sizes) : t('fetchingText');
+  if (mark === 'kept') return t(file.kept === 'folder' ? 'keptWithFolderText' : 'keptText');
+  return t(mark === 'here' ? 'hereText' : 'elsewhereText');
 }
 
 /** Empty if nothing prevents fetching. */
