@@ -56,12 +56,16 @@ export const PARTS_BUCKET = '.ringleaf-file-parts';
 export const MOVES_BUCKET = '.ringleaf-moves';
 /** The bucket that tells every device which versions were emptied from the Trash. */
 export const TRASH_BUCKET = '.ringleaf-trash';
+/** The bucket that records who changed counts. */
+export const COUNTS_BUCKET = '.ringleaf-counts';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 
+const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([PARTS_BUCKET, MOVES_BUCKET, TRASH_BUCKET, COUNTS_BUCKET]);
+
 /** Lists and events omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {
-  return bucket === PARTS_BUCKET || bucket === MOVES_BUCKET || bucket === TRASH_BUCKET;
+  return INTERNAL_BUCKETS.has(bucket);
 }
 
 /** File parts are large and come in bursts, so they use the bulk lane. */

@@ -1,6 +1,7 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
 import type { CallName } from '../contract/index.ts';
+import { COUNT_CALLS } from '../counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../editing/calls.ts';
 import type { Call } from '../engine/call.ts';
@@ -33,6 +34,7 @@ export type CallHost = BackupHost &
 
 const DECLARED = {
   ...RECORD_CALLS,
+  ...COUNT_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
   ...JOB_CALLS,

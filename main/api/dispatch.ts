@@ -2,14 +2,14 @@
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
-import { readKey, toApiEvent } from '../engine/outcomes.ts';
+import { toApiEvent } from '../engine/outcomes.ts';
 import { engineOf } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import { writeKey } from '../files/calls.ts';
 import type { FileLinks } from '../files/file-links.ts';
 import type { Files } from '../files/files.ts';
 import { checkParams, writeParams } from '../formats/schemas.ts';
-import { withMoves } from '../moves/reads.ts';
+import { readCounted, withMoves } from '../moves/reads.ts';
 import type { Metrics } from '../status/metrics.ts';
 import { CALLS, type CallHost } from './calls.ts';
 
@@ -74,7 +74,7 @@ export function createDispatch(backend: Backend): Dispatch {
     read: (params) =>
       measured('get', async () => {
         const checked = checkParams(CALLS.get.params, params);
-        const outcome = await readKey(engineOf(backend), checked);
+        const outcome = await readCounted(engineOf(backend), checked);
         return { outcome, result: () => withMoves(engineOf(backend), checked, outcome) };
       }),
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),

@@ -31,7 +31,8 @@ The type comes from the ending of the key or of the file: scope.json is a record
 Nothing is overwritten that was not seen: without --context, a value goes beside the one that is there.
 Each put prints the context for the next one; "ringleaf resolve" replaces all values.`,
   },
-  patch: { words: 'BUCKET KEY', does: 'change fields of a record', options: ['set', 'unset', ...WRITING] },
+  patch: { words: 'BUCKET KEY', does: 'change fields of a record', options: ['set', 'unset', 'add', ...WRITING] },
+  movements: { words: 'BUCKET KEY', does: 'list who added to or took from the numbers of a record' },
   del: {
     words: 'BUCKET KEY',
     does: 'delete the one value that is there; several are shown instead',
@@ -184,6 +185,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   'timeout-ms': ['N', 'how long to wait for the other members'],
   fallback: ['', 'store the write on this device if no quorum answers'],
   set: ['F=V', 'set a field; V is JSON if it parses, else text. Repeatable'],
+  add: ['F=N', 'add N to a number; concurrent additions all count. Repeatable'],
   unset: ['F', 'remove a field. Repeatable'],
   take: ['DOT', 'the sibling that stays, as "ringleaf get" names it'],
   prefix: ['P', 'only keys that begin with it'],

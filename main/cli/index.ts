@@ -22,6 +22,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   get: async () => (await keys()).get,
   put: async () => (await keys()).put,
   patch: async () => (await keys()).patch,
+  movements: async () => (await keys()).movements,
   del: async () => (await keys()).del,
   undelete: async () => (await keys()).undelete,
   trash: async () => (await emptying()).trash,

@@ -29,6 +29,7 @@ export interface Invocation {
   readonly fallback: boolean;
   /** Each `--set FIELD=VALUE`. */
   readonly set: readonly string[];
+  readonly add: readonly string[];
   readonly unset: readonly string[];
   option(name: OptionName): string | undefined;
   /** Returns a required positional argument. @throws CliError (exit 1) if it is missing. */
@@ -71,6 +72,7 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
     forget: values.forget ?? false,
     fallback: values.fallback ?? false,
     set: values.set?.map(unmarked) ?? [],
+    add: values.add?.map(unmarked) ?? [],
     unset: values.unset?.map(unmarked) ?? [],
     option,
     word(index, what) {

@@ -67,14 +67,31 @@ export async function put(call: Invocation): Promise<ExitCode> {
 
 export function patch(call: Invocation): Promise<ExitCode> {
   const path = keyPath(call);
-  if (call.set.length + call.unset.length === 0) throw new CliError(1, '--set or --unset is missing');
-  const members = call.set.map((pair) => {
-    const at = pair.indexOf('=');
-    if (at < 1) throw new CliError(1, `--set: "${pair}" is not FIELD=VALUE`);
-    return `${JSON.stringify(pair.slice(0, at))}:${jsonOrText(pair.slice(at + 1))}`;
-  });
-  const body = `{"set":{${members.join(',')}},"unset":${JSON.stringify(call.unset)}}`;
+  if (call.set.length + call.unset.length + call.add.length === 0)
+    throw new CliError(1, '--set, --unset or --add is missing');
+  const members = (option: 'set' | 'add'): readonly string[] =>
+    call[option].map((pair) => {
+      const at = pair.indexOf('=');
+      if (at < 1) throw new CliError(1, `--${option}: "${pair}" is not FIELD=VALUE`);
+      const value = pair.slice(at + 1);
+      return `${JSON.stringify(pair.slice(0, at))}:${jsonOrText(option === 'add' ? value.replace(/^\+/, '') : value)}`;
+    });
+  // A running member of an earlier release refuses "add", even if it is empty.
+  const add = call.add.length === 0 ? '' : `,"add":{${members('add').join(',')}}`;
+  const body = `{"set":{${members('set').join(',')}},"unset":${JSON.stringify(call.unset)}${add}}`;
   return sendWrite(call, { method: 'PATCH', path, query: writeQuery(call), body });
+}
+
+export async function movements(call: Invocation): Promise<ExitCode> {
+  const result = (await call.client.json({ path: `${keyPath(call)}/movements` })) as Result<'movements'>;
+  const rows = result.movements.map(({ at, field, amount, byName, byPerson }) => [
+    at,
+    field,
+    `${amount > 0 ? '+' : ''}${amount}`,
+    byPerson ?? byName,
+  ]);
+  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['when', 'field', 'amount', 'by'], rows));
+  return 0;
 }
 
 function jsonOrText(value: string): string {

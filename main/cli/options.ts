@@ -12,6 +12,7 @@ export const OPTIONS = {
   'timeout-ms': { type: 'string' },
   fallback: { type: 'boolean' },
   set: { type: 'string', multiple: true },
+  add: { type: 'string', multiple: true },
   unset: { type: 'string', multiple: true },
   take: { type: 'string' },
   prefix: { type: 'string' },
@@ -47,6 +48,7 @@ export type OptionName = Exclude<
   | 'json'
   | 'fallback'
   | 'set'
+  | 'add'
   | 'unset'
   | 'dry-run'
   | 'bring-back'

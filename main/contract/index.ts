@@ -3,6 +3,7 @@
  * Everything is JSON. Errors are `ApiError`s with a stable code.
  */
 import type { BackupCalls } from './backup.ts';
+import type { CountCalls } from './counts.ts';
 import type { DeviceCalls } from './device.ts';
 import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
@@ -22,6 +23,7 @@ import type { TypingWindow, Unsaved } from './typing.ts';
 export type * from './activity.ts';
 export type * from './backup.ts';
 export type * from './closing.ts';
+export type * from './counts.ts';
 export type * from './device.ts';
 export type * from './editing.ts';
 export type * from './error-code.ts';
@@ -45,6 +47,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
+  CountCalls &
   HistoryCalls &
   TrashCalls &
   MoveCalls &

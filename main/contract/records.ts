@@ -80,6 +80,8 @@ export interface RecordCalls {
     params: KeyName &
       WriteOptions & {
         readonly fields: readonly FieldPatch[];
+        /** Adds to numbers, after `fields` were changed. Concurrent additions all count. */
+        readonly add?: readonly FieldAddition[];
         /** The version that the user edited. A field that has changed since is then written as a sibling, not skipped. */
         readonly seen?: { readonly text: string; readonly context: string };
       },
@@ -335,6 +337,12 @@ export interface FieldPatch {
   readonly to: string | null;
   /** Makes the change conditional on the field's current JSON text. `null` matches a missing field. */
   readonly ifOneOf?: readonly (string | null)[];
+}
+
+export interface FieldAddition {
+  readonly field: string;
+  /** A JSON number, as text. Negative to take. */
+  readonly amount: string;
 }
 
 export interface PatchResult {

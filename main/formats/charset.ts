@@ -156,3 +156,7 @@ function codePageOf(language: string): string {
 function ownLanguage(): string {
   return Intl.DateTimeFormat().resolvedOptions().locale;
 }
+
+export function isJsonType(contentType: string): boolean {
+  return /[/+]json$/.test(essenceOf(contentType));
+}

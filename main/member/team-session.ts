@@ -7,6 +7,7 @@ import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
 import type { NewInvite } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
+import { Counts } from '../counts/counts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
@@ -53,6 +54,7 @@ export interface TeamSession extends TeamServices {
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
   readonly jobs: Jobs;
+  readonly counts: Counts;
   readonly emptyings: Emptyings;
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
@@ -177,6 +179,13 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     wallMs: Date.now,
     earliestMs: () => engine.earliestMs(),
   });
+  const counts = new Counts({
+    engine,
+    store,
+    self: identity.signer.member,
+    requireLevel: () => level.require('countsNeedUpdate'),
+    log: init.log,
+  });
   const emptyings = new Emptyings({
     engine,
     store,
@@ -230,6 +239,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     jobs,
     collector,
     emptyings,
+    counts,
     files,
     level,
     online: network?.online ?? Promise.resolve(),
@@ -242,6 +252,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       await lettingIn.close();
       level.stop();
       jobs.close();
+      counts.stop();
       merging.stop();
       emptyings.stop();
       collector.stop();

@@ -4,6 +4,7 @@ import type { CausalContext, ReadSibling } from '../../p2p/index.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
 import { mergeVersionOf } from '../formats/values.ts';
 import { isSameKey } from '../shared/same-key.ts';
+import { aligned, counted, type Counted, isSameRecord, marksIn, stayOf } from './counted.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
@@ -26,15 +27,22 @@ export async function carry(
   const base = await baseOf(ports, move, edit, { earlier, home });
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && !isSameKey(move.from, home.name);
+  const late = await counted(ports, move.from, edit);
+  const shared =
+    base && (await counted(ports, earlier.includes(base) ? move.from : (move.fork?.at ?? move.from), base));
   const marks = unionOf([
     arrivalMark(home.arrival),
+    marksIn(stayOf(home.arrival), late),
     carried,
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
   const id = [...carried.upper.keys()];
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
-    const merged = mergedOf(holder, edit, base, mayMerge);
+    const held = await counted(ports, home.name, holder);
+    if (held.origins.length > 0 && late.movements.upper.size > 0 && !isSameRecord(held, late)) continue;
+    const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
+    const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
     if (merged === undefined) continue;
     await writeStep(ports, home.name, merged, { id: [...id, holder.dot], past: union(covering([holder]), marks) });
     return 'written';
@@ -42,7 +50,7 @@ export async function carry(
   // A sibling would replace the note there, so the conflict stays at the old key.
   if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
-  const context = base === undefined || holder === undefined ? '' : await graft(ports, home, holder, base, id);
+  const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, edit, { id, context, past: marks });
   return 'written';
 }
@@ -112,10 +120,10 @@ async function graft(
   ports: MovePorts,
   { name, arrival }: Home,
   holder: ReadSibling,
-  { value, contentType }: ReadSibling,
+  { version: { value, contentType }, ...base }: Counted,
   id: readonly string[],
 ): Promise<string> {
-  const step = { id: [...id, 'base'], past: arrivalMark(arrival) };
+  const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), marksIn(stayOf(arrival), base)) };
   const context = await writeStep(ports, name, { value, contentType }, step);
   await writeStep(ports, name, holder, { id: [...id, 'over base', holder.dot], context, past: covering([holder]) });
   return context;

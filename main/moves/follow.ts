@@ -2,9 +2,17 @@
  * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
  * then removed. A late deletion is dropped: the move wins. A new note at the old key stays.
  */
-import { unionOf, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
+import {
+  EMPTY_CONTEXT,
+  union,
+  unionOf,
+  type CausalContext,
+  type ReadOutcome,
+  type ReadSibling,
+} from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import { carry } from './carry.ts';
+import { counted, marksFor } from './counted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import { arrivalsIn, covering, departureMark, departuresIn } from './marks.ts';
 import type { Move, MovePorts } from './move-log.ts';
@@ -18,6 +26,8 @@ export interface Followed {
   readonly state: 'one-note' | 'several-notes' | 'waiting';
   /** The last read of the key. */
   readonly read: ReadOutcome;
+  /** Marks that a merge of the siblings must have. */
+  readonly marks?: CausalContext;
 }
 
 /** Two rounds are enough unless edits keep arriving. */
@@ -67,7 +77,12 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     covering(replaced),
     ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
   ]);
-  await writeStep(ports, name, keeper ?? DEPARTED, { id: replaced.map(({ dot }) => dot), past });
+  // The departures may rename the keeper's stay.
+  const marks = keeper && (await marksFor(ports, name, past, await counted(ports, name, keeper)));
+  await writeStep(ports, name, keeper ?? DEPARTED, {
+    id: replaced.map(({ dot }) => dot),
+    past: union(past, marks ?? EMPTY_CONTEXT),
+  });
   return 'changed';
 }
 

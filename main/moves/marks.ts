@@ -8,6 +8,7 @@
  *     @+  hash     a move carried this version here
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
+ *     @=  origin stay   the record of this stay began at `origin` (`counted.ts`)
  */
 import { createHash } from 'node:crypto';
 import { MARK_PREFIX, only, parseDot, union, unionOf } from '../../p2p/index.ts';
@@ -31,6 +32,7 @@ const ENDED = `${MARK_PREFIX}-`;
 const CARRIED = `${MARK_PREFIX}+`;
 const QUESTION = `${MARK_PREFIX}?`;
 const ANSWER = `${MARK_PREFIX}!`;
+const ORIGIN = `${MARK_PREFIX}=`;
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 const HASH_CHARS = 14;
 
@@ -67,6 +69,16 @@ export function questionMark({ log, id }: MoveRef): CausalContext {
 
 export function answerMark({ id }: MoveRef): CausalContext {
   return mark(ANSWER + id);
+}
+
+export function originMark(origin: string, stay: string): CausalContext {
+  return mark(ORIGIN + origin + stay);
+}
+
+export function originsIn(context: CausalContext, stay: string): readonly string[] {
+  return marksIn(context, ORIGIN).flatMap(([name]) =>
+    name.slice(HASH_CHARS) === stay ? name.slice(0, HASH_CHARS) : [],
+  );
 }
 
 export function hasMark(context: CausalContext, { upper }: CausalContext): boolean {

@@ -7,6 +7,7 @@ import { MOVED } from '../../p2p/write-id.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
+import { counted, marksIn, stayOf } from './counted.ts';
 import { followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
@@ -136,13 +137,14 @@ async function arrive(
   for (const version of versions) await copy(ports, move, version, parent);
 }
 
-function copy(
+async function copy(
   ports: MovePorts,
   move: Move,
   version: ReadSibling,
   { context, past: over }: Required<Pick<Step, 'context' | 'past'>>,
 ): Promise<string> {
-  const arrival = union(over, arrivalMark(move.arrival));
+  const record = await counted(ports, move.from, version);
+  const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, prefix: MOVED });
 }

@@ -1,11 +1,16 @@
 /** `get` and `history` as clients see them: both follow moves. */
-import type { ReadOutcome } from '../../p2p/index.ts';
+import type { HistoryOutcome, ReadOutcome } from '../../p2p/index.ts';
 import type { HistoryResult, KeyName, Params, ReadResult } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
-import { execute, toHistoryResult, toReadResult, whoIn } from '../engine/outcomes.ts';
-import type { MovePorts } from './move-log.ts';
+import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../engine/outcomes.ts';
+import { hasMovements } from '../formats/movements.ts';
+import { aligned, alignedRead, counted, needsAligning } from './counted.ts';
+import { contextOf } from './marks.ts';
+import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { movedTo, otherTitleOf, trailOf } from './trail.ts';
+
+type Merge = NonNullable<HistoryOutcome['merge']>;
 
 /** Moves always use the offline fallback. */
 export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>): MovePorts {
@@ -14,6 +19,22 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>):
     settingsOf: (bucket) => engine.bucketSettings(bucket),
     wallMs: Date.now,
   };
+}
+
+/** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
+export async function readCounted(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  const read = await readKey(engine, params);
+  return needsAligning(read) ? withCounts(engine, params, read) : read;
+}
+
+/** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
+export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  const ports = movePortsOf(engine);
+  if (!needsAligning(read) || !isFollowedIn(ports, bucket)) return read;
+  const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
+  if (aligned?.sum === undefined) return aligned?.read ?? read;
+  const { rounds: _, isBaseOld: __, ...rest } = read;
+  return { ...rest, siblings: [aligned.sum.version], base: undefined, withHidden: contextOf(read) };
 }
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
@@ -27,6 +48,16 @@ export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: 
 
 export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
-  const trail = await trailOf(movePortsOf(engine), { bucket: params.bucket, key: params.key }, history);
-  return toHistoryResult(trail, whoIn(engine));
+  const [ports, name] = [movePortsOf(engine), { bucket: params.bucket, key: params.key }];
+  const trail = await trailOf(ports, name, history);
+  const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
+  return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
+}
+
+/** Undoing a merge writes its inputs again, which must not take back the movements of counts. */
+async function withAlignedInputs(ports: MovePorts, name: KeyName, merge: Merge): Promise<Merge> {
+  if (!merge.versions.some(({ past }) => hasMovements(past))) return merge;
+  const inputs = await Promise.all(merge.versions.map((version) => counted(ports, name, version)));
+  const base = merge.base && aligned(await counted(ports, name, merge.base), inputs).version;
+  return { ...merge, versions: inputs.map((one) => aligned(one, inputs).version), ...(base && { base }) };
 }

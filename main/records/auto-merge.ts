@@ -2,7 +2,7 @@
 import type { MemberId } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import type { MovePorts } from '../moves/move-log.ts';
-import { settleMoves } from '../moves/settle.ts';
+import { settle } from '../counts/settle.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 
@@ -34,7 +34,7 @@ export class AutoMerge {
         return () => clearTimeout(timer);
       },
       nowMs: () => performance.now(),
-      settleMoves: (name, read) => settleMoves(moves, name, read),
+      settleMoves: (name, read) => settle(moves, name, read),
       failed,
     });
     this.#stopNotices = engine.onConflict((name) => this.#merges.found(name));

@@ -2,8 +2,10 @@
 import * as v from 'valibot';
 import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { BucketInfo, Api } from '../contract/index.ts';
-import { execute, readKey, toConflictPage, toKeyPage, toWriteResult } from '../engine/outcomes.ts';
+import type { BucketInfo, Api, Params, PatchResult } from '../contract/index.ts';
+import type { CountsHost } from '../counts/calls.ts';
+import { toAddition } from '../counts/counts.ts';
+import { execute, toConflictPage, toKeyPage, toWriteResult } from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -29,7 +31,7 @@ import {
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../formats/unsaved.ts';
 import { decodeValue } from '../formats/values.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
-import { movePortsOf, readHistory, withMoves } from '../moves/reads.ts';
+import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { readCopies } from './copies.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
@@ -40,17 +42,19 @@ import { withFallback } from '../engine/offline-fallback.ts';
 import { inKeyOrder, patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 
-export type RecordsHost = WriteHost & {
-  readonly session: {
-    readonly merging: Pick<AutoMerge, 'merge'>;
-    /** Lists omit the deletions that were emptied from the Trash. */
-    readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
+export type RecordsHost = WriteHost &
+  CountsHost & {
+    readonly session: {
+      readonly merging: Pick<AutoMerge, 'merge'>;
+      /** Lists omit the deletions that were emptied from the Trash. */
+      readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
+    };
   };
-};
 
 const KEYS_LIMIT_DEFAULT = 100;
 /** Maximum keys per call. Values are at most 1 MiB, so a result is at most 64 MiB. */
 const NAMED_KEYS_MAX = 64;
+const ADDITIONS_MAX = 64;
 /** Time limit for skipping empty pages. */
 const EMPTY_PAGES_MS = 5_000;
 
@@ -71,7 +75,7 @@ const jsonText = v.pipe(
 export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' | 'history'> {
   const engine = engineOf(host);
   return {
-    get: async (params) => withMoves(engine, params, await readKey(engine, params)),
+    get: async (params) => withMoves(engine, params, await readCounted(engine, params)),
     put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
     delete: (params) =>
       withFallback(params, async (options) =>
@@ -115,10 +119,11 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         ),
         v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
       ),
+      add: optional(list(v.strictObject({ field: v.string(), amount: v.string() }), ADDITIONS_MAX)),
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
-    handle: (host, params) => inKeyOrder(host, params, () => patch(recordApi(host), params)),
+    handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
   },
 
   keys: {
@@ -281,6 +286,17 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
 });
+
+/** The two writes are not atomic, but a retry completes them. */
+async function patchAndAdd(host: RecordsHost, { add = [], ...params }: Params<'patch'>): Promise<PatchResult> {
+  if (add.length === 0) return patch(recordApi(host), params);
+  const { fields, seen: _, ...write } = params;
+  const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
+  if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
+  const set = fields.length === 0 ? [] : (await patch(recordApi(host), params)).applied;
+  const added = await host.session.counts.add(write, add);
+  return { ...added, applied: [...set, ...added.applied] };
+}
 
 function requireContext(params: unknown): void {
   if (typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined) return;

@@ -16,6 +16,7 @@ import { mergeVersionOf } from '../formats/values.ts';
 import type { Followed } from '../moves/follow.ts';
 import type {
   BucketSettings,
+  CausalContext,
   Command,
   MemberId,
   MergeRound,
@@ -37,7 +38,7 @@ export interface MergePorts {
   /** Starts a timer and returns a function that cancels it. */
   readonly after: (ms: number, run: () => void) => () => void;
   readonly nowMs: () => number;
-  /** Resolves the part of a conflict that moves have caused. Returns `undefined` if no move is involved. */
+  /** Resolves the part of a conflict that moves or counts have caused. Returns `undefined` if there is none. */
   readonly settleMoves?: (name: KeyName, read: ReadOutcome) => Promise<Followed> | undefined;
   /** Reports an exception in the merge code. That key stays in conflict; other keys are still merged. */
   readonly failed: (error: unknown) => void;
@@ -181,10 +182,10 @@ export class MergeScheduler {
         done(false);
       };
       settling.then(
-        ({ state, read: settled }) => {
+        ({ state, read: settled, marks }) => {
           if (state === 'waiting') return retry();
           this.#retries.delete(idOf(name));
-          return state === 'one-note' ? this.#mergeRead(name, settled, done) : done(false);
+          return state === 'one-note' ? this.#mergeRead(name, settled, done, marks) : done(false);
         },
         (error: unknown) => {
           if (!(error instanceof ApiError)) this.#ports.failed(error);
@@ -206,7 +207,7 @@ export class MergeScheduler {
     }
   }
 
-  #mergeRead(name: KeyName, read: ReadOutcome | undefined, done: Done): void {
+  #mergeRead(name: KeyName, read: ReadOutcome | undefined, done: Done, past?: CausalContext): void {
     if (read === undefined || read.siblings.length < 2) return done(read !== undefined);
     const merged = this.#mergedOf(read);
     if (merged === undefined || !this.#mayAgain(name)) return done(false);
@@ -217,6 +218,7 @@ export class MergeScheduler {
       value: Buffer.from(value),
       contentType,
       context: read.context,
+      ...(past && { past }),
       writeId: idOfMerge(read.siblings, merged),
     } as const;
     this.#execute(put, { ...put, w: 'any' }, (written) => done(written?.kind === 'written' && written.siblings === 1));

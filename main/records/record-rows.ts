@@ -6,12 +6,12 @@ import type { Engine } from '../engine/engine.ts';
 import type { Command, IndexEntry, ReadOutcome } from '../../p2p/index.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { essenceOf } from '../formats/charset.ts';
+import { isJsonType } from '../formats/charset.ts';
 import type { KeyPage, RecordPage, RecordRow } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 import { isLateEdit } from '../moves/late-edits.ts';
-import { movePortsOf } from '../moves/reads.ts';
+import { movePortsOf, withCounts } from '../moves/reads.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;
@@ -29,7 +29,7 @@ export async function recordPage(
   { entries, next, partial }: Listed,
 ): Promise<RecordPage> {
   const shown = entries.slice(0, fitting(entries));
-  const records = shown.filter(({ contentType }) => isJson(contentType));
+  const records = shown.filter(({ contentType }) => isJsonType(contentType));
   const rows = await readRows(
     engine,
     bucket,
@@ -61,7 +61,9 @@ export async function readRows(engine: Engine, bucket: string, keys: readonly st
 /** The number of leading entries that fit in a page; at least one. */
 function fitting(entries: Listed['entries']): number {
   let bytes = 0;
-  const last = entries.findIndex(({ contentType, size }) => (bytes += isJson(contentType) ? size : 0) >= PAGE_BYTES);
+  const last = entries.findIndex(
+    ({ contentType, size }) => (bytes += isJsonType(contentType) ? size : 0) >= PAGE_BYTES,
+  );
   return last === -1 ? entries.length : last + 1;
 }
 
@@ -69,15 +71,16 @@ async function readRow(
   engine: Engine,
   name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>,
 ): Promise<RecordRow | undefined> {
-  const read =
+  const stored =
     (await attempt(engine, { kind: 'get', ...name })) ?? (await attempt(engine, { kind: 'get', ...name, r: 'one' }));
   const { key } = name;
-  if (read === undefined) return { key, context: '', siblings: 1 };
+  if (stored === undefined) return { key, context: '', siblings: 1 };
+  const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
   if (await isLateEdit(movePortsOf(engine), { bucket: name.bucket, key }, read)) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const [newest] = living.toSorted((a, b) => b.writtenAt - a.writtenAt);
-  if (newest?.value === undefined || !isJson(newest.contentType)) return undefined;
+  if (newest?.value === undefined || !isJsonType(newest.contentType)) return undefined;
   const { value, encoding } = encodeValue(newest.value);
   return encoding === 'base64'
     ? undefined
@@ -92,8 +95,4 @@ async function attempt(engine: Engine, command: Command): Promise<ReadOutcome | 
     if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
     throw error;
   }
-}
-
-function isJson(contentType: string): boolean {
-  return /[/+]json$/.test(essenceOf(contentType));
 }

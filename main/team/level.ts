@@ -9,9 +9,12 @@
  * that imports an older release's backup.
  */
 import { DEFAULT_SETTINGS, isActive, LEVEL, LEVEL_BUCKETS, type MemberId } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
 import type { LevelInfo } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { toIso } from '../engine/outcomes.ts';
+import { t } from '../shared/messages/errors.ts';
+import { nameList } from '../shared/phrases.ts';
 
 export interface LevelInit {
   readonly engine: Pick<Engine, 'execute' | 'bucketsWithSettings' | 'members'>;
@@ -85,6 +88,19 @@ export class TeamLevel {
   isWithinReach(): boolean {
     if (this.#raising !== undefined || this.current() >= this.#own) return true;
     return this.behind().length === 0 && !this.#awaitsOlderDevice();
+  }
+
+  /** Like `reach`. @throws ApiError `NEEDS_UPDATE` with this message, naming the devices. */
+  async require(message: 'trashNeedsUpdate' | 'countsNeedUpdate'): Promise<void> {
+    if (await this.reach()) return;
+    const behind = this.behind();
+    const nameOf = (member: MemberId): string =>
+      this.#init.engine.members().find(({ record }) => record.member === member)?.record.name || member;
+    throw new ApiError(
+      'NEEDS_UPDATE',
+      t.phrase(message, { names: nameList(behind.map(nameOf)), count: behind.length }),
+      { behind },
+    );
   }
 
   /** The members that are not known to understand this release's level. They need an update, or to be online once. */

@@ -6,7 +6,6 @@ import type { TrashScope } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { bucket, key, noParams, optional } from '../formats/schemas.ts';
 import { t } from '../shared/messages/errors.ts';
-import { nameList } from '../shared/phrases.ts';
 import type { TeamLevel } from '../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
 import { deviceSpace } from './device-space.ts';
@@ -21,7 +20,7 @@ export interface TrashHost extends EngineHost {
   readonly session: {
     readonly emptyings: Emptyings;
     readonly local: Pick<LocalFiles, 'report'>;
-    readonly level: Pick<TeamLevel, 'reach' | 'behind'>;
+    readonly level: Pick<TeamLevel, 'require'>;
   };
 }
 
@@ -45,7 +44,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     params: v.strictObject({ ...scope, ifUnchanged: optional(v.string()) }),
     http: { method: 'DELETE', path: '/v1/trash', query: { bucket: 'text', key: 'text', ifUnchanged: 'text' } },
     async handle(host, { ifUnchanged, ...params }) {
-      await requireLevel(host);
+      await host.session.level.require('trashNeedsUpdate');
       const items = await itemsIn(host, params);
       const { token, ...emptied } = contentsOf(items);
       if (ifUnchanged !== undefined && ifUnchanged !== token)
@@ -76,14 +75,4 @@ async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly Tr
   if (params.key !== undefined && params.bucket === undefined)
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
   return trashItems(engineOf(host), await host.session.emptyings.isEmptied(), params);
-}
-
-/** Older releases would keep the versions, and never confirm. */
-async function requireLevel(host: TrashHost): Promise<void> {
-  const { level } = host.session;
-  if (await level.reach()) return;
-  const behind = level.behind();
-  const names = nameList(behind.map((member) => engineOf(host).nameOf(member) || member));
-  const message = t.phrase('trashNeedsUpdate', { names, count: behind.length });
-  throw new ApiError('NEEDS_UPDATE', message, { behind });
 }

@@ -159,6 +159,10 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     reason: 'the first 15 random seeds, and all regression seeds',
     env: { SIM_SEEDS: '60' },
   },
+  'test/sim/stock/stock.test.ts': {
+    reason: 'the first 10 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '40' },
+  },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant',
     only: [

@@ -6,6 +6,7 @@
  *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
  *     npm run sim -- mutants                     finds a seed that catches each mutant
  *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes
+ *     npm run sim -- counts --first 1 --count 50 runs seeds in which users change counts
  *     npm run sim:long -- --hours 8              keeps running new seeds
  *     npm run sim -- merkle                      cost of an exchange at 1,000 to 1,000,000 keys
  *     npm run sim -- gossip                      rounds and bytes in teams of 10 to 10,000
@@ -25,6 +26,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   shrink: () => import('./commands/shrink.ts'),
   mutants: () => import('./commands/mutants.ts'),
   moves: () => import('./commands/moves.ts'),
+  counts: () => import('./commands/counts.ts'),
   long: () => import('./commands/long.ts'),
   merkle: () => import('./commands/merkle.ts'),
   gossip: () => import('./commands/gossip.ts'),

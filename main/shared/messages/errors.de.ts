@@ -59,6 +59,16 @@ export default {
     moveWouldDropSiblings:
       'Dieser Eintrag hat mehrere Versionen, und der neue Ordner behält nur eine. Führen Sie sie zuerst zusammen.',
     moveStillArriving: 'Eine andere Verschiebung dieses Eintrags kommt gerade an. Versuchen Sie es gleich noch einmal.',
+    noSuchRecord: 'Unter diesem Schlüssel gibt es keinen Datensatz.',
+    recordOffline: 'Die Geräte, die diesen Datensatz haben könnten, sind offline.',
+    mergeFirst: 'Dieser Eintrag hat mehrere Fassungen. Führen Sie sie zuerst zusammen.',
+    notARecord: 'Der Wert ist kein JSON-Objekt mit eindeutigen Feldnamen.',
+    notACount: 'Das Feld „{ $field }“ ist keine Zahl, daher lässt sich nichts hinzuzählen.',
+    badAmount: 'Die Menge für „{ $field }“ muss eine Zahl mit höchstens 15 Ziffern und 9 Nachkommastellen sein.',
+    countsNeedUpdate: `{ $count ->
+    [0] Zähler lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
+   *[other] Zähler würden noch nicht stimmen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+  }`,
     moveToItself: 'Der alte und der neue Name sind gleich.',
     moveIntoItself: 'Ein Ordner lässt sich nicht in sich selbst verschieben.',
     folderEmpty: 'In diesem Ordner ist nichts.',

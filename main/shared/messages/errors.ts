@@ -57,6 +57,16 @@ export const t = translator('memberErrors', {
   moveTargetTaken: 'This title is already taken.',
   moveWouldDropSiblings: 'This record has several versions, and the new folder keeps only one. Merge them first.',
   moveStillArriving: 'Another move of this record is still arriving. Try again in a moment.',
+  noSuchRecord: 'There is no record with this key.',
+  recordOffline: 'The devices that may have this record are offline.',
+  mergeFirst: 'This key has several versions. Merge them first.',
+  notARecord: 'The value is not a JSON object with unique field names.',
+  notACount: 'The field "{ $field }" is not a number, so nothing can be added to it.',
+  badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimals.',
+  countsNeedUpdate: `{ $count ->
+    [0] Counts cannot be changed while a device with an older Ringleaf is joining.
+   *[other] Counts would not add up yet. Update Ringleaf on { $names }, and go online there once.
+  }`,
   moveToItself: 'The old and the new name are the same.',
   moveIntoItself: 'A folder cannot be moved into itself.',
   folderEmpty: 'There is nothing in this folder.',

@@ -3,10 +3,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { BulkAccess } from '../../../main/engine/offline-fallback.ts';
-import { LOG_SETTINGS, type MovePorts } from '../../../main/moves/move-log.ts';
-import { settleMoves } from '../../../main/moves/settle.ts';
+import { LOG_SETTINGS } from '../../../main/moves/move-log.ts';
+import type { CountPorts } from '../../../main/counts/add.ts';
+import { LEDGER_SETTINGS } from '../../../main/counts/ledger.ts';
+import { settle } from '../../../main/counts/settle.ts';
 import { MergeScheduler } from '../../../main/records/merge-scheduler.ts';
-import { DEFAULT_SETTINGS, MOVES_BUCKET } from '../../../p2p/index.ts';
+import { COUNTS_BUCKET, DEFAULT_SETTINGS, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { BucketSettings, Command, Outcome, ReadOutcome } from '../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../options.ts';
 import { Simulator, UNWATCHED } from '../simulator.ts';
@@ -36,8 +38,11 @@ export class MoveTeam {
   /** The virtual time of the last write by any member. */
   lastWriteMs = 0;
   readonly #options: TeamOptions;
-  readonly #ports = new Map<string, MovePorts>();
+  readonly #ports = new Map<string, CountPorts>();
+  /** The durable rows of each member's lines. */
+  readonly #rows = new Map<string, Uint8Array>();
   readonly #schedulers = new Map<string, MergeScheduler>();
+  #drawn = 0;
   #hasResolved = false;
   #failure: { readonly error: unknown } | undefined;
 
@@ -46,6 +51,7 @@ export class MoveTeam {
     const buckets = [
       { name: BUCKET, settings: options.settings ?? FOLDER },
       { name: MOVES_BUCKET, settings: LOG_SETTINGS },
+      { name: COUNTS_BUCKET, settings: LEDGER_SETTINGS },
     ];
     this.sim = new Simulator(
       { ...QUIET, ...options, buckets },
@@ -61,7 +67,7 @@ export class MoveTeam {
   }
 
   /** The ports of the member's current process. They fail once that process has ended. */
-  portsOf(name: string): MovePorts {
+  portsOf(name: string): CountPorts {
     const ports = this.#ports.get(name);
     if (ports === undefined) throw new Error(`there is no ${name}`);
     return ports;
@@ -109,6 +115,10 @@ export class MoveTeam {
     );
   }
 
+  execute(name: string, command: Command): Promise<Outcome> {
+    return this.#execute(name, command);
+  }
+
   /** Reads a key from all of its owners. */
   async readAll(name: KeyName): Promise<ReadOutcome | undefined> {
     const read = await this.finish(this.#execute('ada', { kind: 'get', ...name, r: 'all', sloppy: false }));
@@ -140,11 +150,25 @@ export class MoveTeam {
     const settingsOf = (bucket: string): BucketSettings =>
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
-    const ports = {
+    const ports: CountPorts = {
       keys: new BulkAccess({ execute }, true, nowMs),
       settingsOf,
       wallMs: () => member.now().wallMs,
       self: name,
+      store: {
+        identity: { restoredAt: 0 },
+        meta: (row) => {
+          const bytes = this.#rows.get(`${name} ${row}`);
+          return Promise.resolve(bytes === undefined ? [] : [{ name: row, bytes }]);
+        },
+        commit: (batch) => {
+          if (member.boots !== boots) return Promise.reject(new ApiError('NO_TEAM', 'the member has stopped'));
+          for (const row of batch)
+            if (row.kind === 'meta' && row.bytes) this.#rows.set(`${name} ${row.name}`, row.bytes);
+          return Promise.resolve();
+        },
+      },
+      random: () => `${name} ${(this.#drawn += 1)}`,
     };
     this.#ports.set(name, ports);
     this.#schedulers.get(name)?.stop();
@@ -167,7 +191,7 @@ export class MoveTeam {
       },
       nowMs,
       settleMoves: (key, read) =>
-        this.#options.defect?.ignores?.(key) === true ? undefined : settleMoves(ports, key, read),
+        this.#options.defect?.ignores?.(key) === true ? undefined : settle(ports, key, read),
       failed: (error) => void (this.#failure ??= { error }),
     });
     this.#schedulers.set(name, scheduler);

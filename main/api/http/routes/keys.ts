@@ -7,7 +7,7 @@ import { toIso } from '../../../engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../engine/away.ts';
 import { versionHeaders } from '../content.ts';
-import type { ApiErrorBody, ReadResult, WriteResult, FieldPatch } from '../../../contract/index.ts';
+import type { ApiErrorBody, ReadResult, WriteResult, FieldAddition, FieldPatch } from '../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
 import { FileTransfers } from '../file-transfers.ts';
@@ -17,7 +17,7 @@ import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 import { toContentType } from '../../../formats/values.ts';
 import { readText } from '../../../formats/charset.ts';
-import { parseSource } from '../../../shared/merge/json-source.ts';
+import { parseSource, type SourceNode } from '../../../shared/merge/json-source.ts';
 
 const KEY = '/v1/buckets/:bucket/keys/:key';
 /** Stands in for a streamed body when choosing its content type. It is invalid UTF-8, so no charset is added. */
@@ -70,11 +70,17 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       path: KEY,
       async handle({ request, query, response }, args) {
         const { context, ...headers } = headersOf(request);
-        const fields = fieldPatches(await readBody(request, VALUE_BYTES_MAX, 'body'));
+        const changes = patchIn(await readBody(request, VALUE_BYTES_MAX, 'body'));
         if (context !== undefined)
           throw new ApiError('BAD_REQUEST', 'PATCH takes no X-Causal-Context: it replaces the version that it reads.');
-        const { write } = await dispatch.call('patch', { ...args, ...pick(query, WRITE_QUERY), ...headers, fields });
-        if (write === undefined) throw new ApiError('BAD_REQUEST', 'The body names no field in "set" or "unset".');
+        const { write } = await dispatch.call('patch', {
+          ...args,
+          ...pick(query, WRITE_QUERY),
+          ...headers,
+          ...changes,
+        });
+        if (write === undefined)
+          throw new ApiError('BAD_REQUEST', 'The body names no field in "set", "unset" or "add".');
         sendWritten(response, write);
       },
     },
@@ -112,20 +118,30 @@ function headersOf({ headers }: IncomingMessage): { readonly context?: string; r
   };
 }
 
-/** Parses `{set, unset}`. The values keep their source text, so that `1.0` and large integers survive. */
-function fieldPatches(body: Buffer): readonly FieldPatch[] {
+/** Parses `{set, unset, add}`. The values keep their source text, so that `1.0` and large integers survive. */
+function patchIn(body: Buffer): { readonly fields: readonly FieldPatch[]; readonly add: readonly FieldAddition[] } {
   const source = readText(body, 'application/json')?.value ?? '';
   const parsed = parseSource(source);
   if (!('root' in parsed) || parsed.root.kind !== 'object')
     throw new ApiError('BAD_REQUEST', 'The body is not a JSON object.');
-  return parsed.root.parts.flatMap(({ name, value }): readonly FieldPatch[] => {
+  const textOf = ({ from, to }: SourceNode): string => source.slice(from, to);
+  const fields: FieldPatch[] = [];
+  const add: FieldAddition[] = [];
+  for (const { name, value } of parsed.root.parts) {
+    const names: unknown = name === 'unset' && JSON.parse(textOf(value));
     if (name === 'set' && value.kind === 'object')
-      return value.parts.map((part) => ({ field: part.name, to: source.slice(part.value.from, part.value.to) }));
-    const names: unknown = name === 'unset' && JSON.parse(source.slice(value.from, value.to));
-    if (Array.isArray(names) && names.every((field) => typeof field === 'string'))
-      return names.map((field) => ({ field, to: null }));
-    throw new ApiError('BAD_REQUEST', `${name}: the body takes "set", an object, and "unset", a list of field names.`);
-  });
+      for (const part of value.parts) fields.push({ field: part.name, to: textOf(part.value) });
+    else if (name === 'add' && value.kind === 'object')
+      for (const part of value.parts) add.push({ field: part.name, amount: textOf(part.value) });
+    else if (Array.isArray(names) && names.every((field) => typeof field === 'string'))
+      for (const field of names) fields.push({ field, to: null });
+    else
+      throw new ApiError(
+        'BAD_REQUEST',
+        `${name}: the body takes "set" and "add", objects, and "unset", a list of field names.`,
+      );
+  }
+  return { fields, add };
 }
 
 function sendWritten(response: ServerResponse, result: WriteResult): void {
