@@ -50,7 +50,11 @@ test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is
   await screenshotThemes(page, 'space-waiting');
   await stage.startAgain(1, samePlace(stage.member(1)));
   await page.getByTestId('emptying').waitFor({ state: 'detached' });
-  await page.getByTestId('space-fileParts').filter({ hasText: '5.0 MB' }).waitFor();
+  // A file's last part may be small enough to be stored among the records.
+  await page
+    .getByTestId('space-fileParts')
+    .filter({ hasText: /^(4\.[7-9]|5\.0) MB/ })
+    .waitFor();
   await close(opened);
 });
 
