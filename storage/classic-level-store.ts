@@ -31,7 +31,8 @@ import { lastFreed } from './parts/file-rows.ts';
 import type { MaintainedStore } from './parts/maintained-store.ts';
 import { Maintenance } from './parts/maintenance.ts';
 import { beginMigration } from './parts/migration.ts';
-import { type PartDisk, PartFiles, PARTS_DIR } from './parts/part-files.ts';
+import type { PartDisk } from './parts/part-disk.ts';
+import { PartFiles, PARTS_DIR } from './parts/part-files.ts';
 import { needsFile, newFiles, stage } from './parts/staging.ts';
 import { WholeRows } from './parts/whole-rows.ts';
 import {

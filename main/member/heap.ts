@@ -22,7 +22,7 @@ const CHECK_EVERY_MS = 10_000;
 /** Less growth of the buffers is not worth a collection. */
 const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
 /** A process is idle below this event loop utilization. */
-const IDLE_SHARE = 0.02;
+const IDLE_SHARE = 0.1;
 
 /** Call this once, after startup, because V8 rejects code that was cached under other flags. */
 export function tuneHeap(checkEveryMs = CHECK_EVERY_MS): void {

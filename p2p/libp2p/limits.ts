@@ -30,7 +30,7 @@ export const FLUSH_MAX_BYTES = 1024 * 1024;
  * then the sender blocks.
  */
 export const FRAMES_PER_TURN_MAX = 256;
-/** Bytes parsed at a time. */
+/** Bytes parsed at a time, unless they all belong to one frame. */
 export const READ_SLICE_BYTES = 16 * 1024;
 /** Most unread bytes of a paused lane: the largest window that yamux grants. */
 export const LANE_UNREAD_MAX_BYTES = 16 * 1024 * 1024;

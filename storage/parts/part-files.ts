@@ -8,25 +8,16 @@
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, unlink } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describeError } from '../base/errors.ts';
 import { NAME_BYTES, type Pointer } from '../rows/pointer.ts';
+import { type OpenFile, type PartDisk, systemDisk } from './part-disk.ts';
 
 /** The folder of the part files, inside the store's directory. */
 export const PARTS_DIR = 'parts';
 export const FOLDERS = 256;
-
-/** The calls to the file system, which tests replace. */
-export interface PartDisk {
-  readonly open: (
-    path: string,
-    flags: 'r' | 'wx',
-    mode?: number,
-  ) => Promise<Pick<FileHandle, 'writev' | 'readv' | 'sync' | 'close'>>;
-  readonly unlink: (path: string) => Promise<void>;
-}
 
 const FILES_PER_TURN = 256;
 /** Node's pool has four threads. Two writers and one reader leave a thread for LevelDB. */
@@ -58,7 +49,7 @@ export class PartFiles {
   #written = randomInt(FOLDERS) * FILES_PER_TURN;
   #folder: { readonly name: string; readonly made: Promise<void> } | undefined;
 
-  constructor(dir: string, disk: PartDisk = { open, unlink }) {
+  constructor(dir: string, disk: PartDisk = systemDisk) {
     this.#dir = dir;
     this.#disk = disk;
   }
@@ -195,7 +186,7 @@ export class PartFiles {
   #readStart(name: string, length: number): Promise<Buffer> {
     return this.#reader.run(async () => {
       const bytes = Buffer.allocUnsafeSlow(length);
-      let [done, file]: [number, Awaited<ReturnType<PartDisk['open']>> | undefined] = [0, undefined];
+      let [done, file]: [number, OpenFile | undefined] = [0, undefined];
       try {
         file = await this.#disk.open(this.#pathOf(name), 'r');
         for (let got = 1; got > 0 && done < length; done += got)
@@ -221,7 +212,7 @@ export class PartFiles {
 }
 
 /** Makes the names in a folder durable. Do not call this on Windows. */
-export async function syncFolder(path: string, disk: Pick<PartDisk, 'open'> = { open }): Promise<void> {
+export async function syncFolder(path: string, disk: Pick<PartDisk, 'open'> = systemDisk): Promise<void> {
   const folder = await disk.open(path, 'r');
   try {
     await folder.sync();

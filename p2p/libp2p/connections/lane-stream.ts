@@ -136,8 +136,9 @@ export class LaneStream {
     this.#frames = 0;
     try {
       for (let part = this.#unread.pop(); part !== undefined && this.#step !== 'closed'; part = this.#unread.pop()) {
-        if (part.byteLength > READ_SLICE_BYTES) this.#unread.push(part.subarray(READ_SLICE_BYTES));
-        this.#reader.push(part.subarray(0, READ_SLICE_BYTES), (payload) => {
+        const slice = Math.max(READ_SLICE_BYTES, this.#reader.missingBytes);
+        if (part.byteLength > slice) this.#unread.push(part.subarray(slice));
+        this.#reader.push(part.byteLength > slice ? part.subarray(0, slice) : part, (payload) => {
           this.#frames += 1;
           this.#onPayload(payload);
         });

@@ -72,6 +72,11 @@ export class FrameReader {
     return this.#buffered;
   }
 
+  /** Bytes of the current frame that are still to come, or 0 between frames. */
+  get missingBytes(): number {
+    return (this.#needed ?? 0) - this.#buffered;
+  }
+
   /** Takes effect from the next frame on. */
   setMaxBytes(maxBytes: number): void {
     this.#maxBytes = maxBytes;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { type Mutation, PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
-import type { PartDisk } from '../../../../storage/parts/part-files.ts';
+import type { PartDisk } from '../../../../storage/parts/part-disk.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
 
 export const PART_BYTES = 100_000;
