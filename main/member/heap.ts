@@ -11,8 +11,8 @@ import { runInNewContext } from 'node:vm';
 const FLAGS: readonly string[] = [
   // A minor collection starts when new buffers reach four times this size. The young generation keeps its size.
   '--scavenger-max-new-space-capacity-mb=3',
-  // The old generation may triple between full collections. V8 itself picks a factor from 1.1 to 4.
-  '--heap-growing-percent=200',
+  // The old generation may double between full collections. More would save time, but glibc keeps the peak.
+  '--heap-growing-percent=100',
   // Opening the search index does not make V8 optimize SQLite, which costs 15 MiB. Real indexing still does.
   '--wasm-tiering-budget=200000000',
 ];
@@ -28,10 +28,11 @@ const IDLE_SHARE = 0.1;
 export function tuneHeap(checkEveryMs = CHECK_EVERY_MS): void {
   if (Number.parseInt(process.versions.v8, 10) < V8_MAJOR_MIN) return;
   for (const flag of FLAGS) setFlagsFromString(flag);
-  let [liveBytes, loop] = [bufferBytes(), performance.eventLoopUtilization()];
+  const startBytes = bufferBytes();
+  let [liveBytes, loop] = [startBytes, performance.eventLoopUtilization()];
   setInterval(() => {
     const isIdle = performance.eventLoopUtilization(loop).utilization < IDLE_SHARE;
-    liveBytes = Math.min(liveBytes, bufferBytes());
+    liveBytes = Math.min(liveBytes, isIdle ? bufferBytes() : startBytes);
     if (isIdle && bufferBytes() - liveBytes >= GARBAGE_BYTES_MIN) {
       collect();
       liveBytes = bufferBytes();
@@ -46,6 +47,7 @@ function bufferBytes(): number {
 
 function collect(): void {
   setFlagsFromString('--expose-gc');
-  runInNewContext('gc()');
+  // This flavour also shrinks the heap.
+  runInNewContext("gc({ type: 'major', execution: 'sync', flavor: 'last-resort' })");
   setFlagsFromString('--no-expose-gc');
 }

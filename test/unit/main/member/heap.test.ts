@@ -21,16 +21,16 @@ test('DM-151 short-lived buffers are freed in frequent minor collections', () =>
 });
 
 test('DM-152 an idle process collects the buffers that a transfer has left', async () => {
-  let isForced = false;
+  let isThorough = false;
   const observer = new PerformanceObserver((list) => {
     const flags = list.getEntries().map(({ detail }) => (detail as { readonly flags: number }).flags);
-    isForced ||= flags.some((one) => (one & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED) !== 0);
+    isThorough ||= flags.some((one) => (one & constants.NODE_PERFORMANCE_GC_FLAGS_ALL_AVAILABLE_GARBAGE) !== 0);
   });
   observer.observe({ entryTypes: ['gc'] });
   const isLeft = (): boolean => process.memoryUsage().arrayBuffers > (PARTS / 16) * PART_BYTES;
   const parts = Array.from({ length: PARTS / 8 }, () => Buffer.allocUnsafeSlow(PART_BYTES));
   assert.ok(isLeft());
   parts.length = 0;
-  await until('the buffers are collected', () => Promise.resolve(isForced && !isLeft()));
+  await until('the buffers are collected', () => Promise.resolve(isThorough && !isLeft()));
   observer.disconnect();
 });
