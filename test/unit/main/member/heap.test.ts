@@ -9,6 +9,9 @@ import { until } from '../../../cluster/member-harness.ts';
 const PARTS = 512;
 const PART_BYTES = 512 * 1024;
 
+/** The limit of the old generation follows from the live objects, of which a member has about this many bytes. */
+const live = Array.from({ length: (24 * 1024 * 1024) / 8 }, () => 0.5);
+
 tuneHeap(200);
 
 test('DM-151 short-lived buffers are freed in frequent minor collections', () => {
@@ -18,19 +21,21 @@ test('DM-151 short-lived buffers are freed in frequent minor collections', () =>
   const kinds = profiler.stop().statistics.map(({ gcType }) => gcType);
   const minor = kinds.filter((kind) => kind === 'Scavenge').length;
   assert.ok(minor >= 16 && kinds.length - minor <= 4, kinds.join(' '));
+  assert.ok(live.length > 0);
 });
 
 test('DM-152 an idle process collects the buffers that a transfer has left', async () => {
-  let isThorough = false;
+  let isRequested = false;
   const observer = new PerformanceObserver((list) => {
-    const flags = list.getEntries().map(({ detail }) => (detail as { readonly flags: number }).flags);
-    isThorough ||= flags.some((one) => (one & constants.NODE_PERFORMANCE_GC_FLAGS_ALL_AVAILABLE_GARBAGE) !== 0);
+    const details = list.getEntries().map(({ detail }) => detail as { readonly kind: number; readonly flags: number });
+    // The full collections that V8 starts by itself have flags.
+    isRequested ||= details.some(({ kind, flags }) => kind === constants.NODE_PERFORMANCE_GC_MAJOR && flags === 0);
   });
   observer.observe({ entryTypes: ['gc'] });
   const isLeft = (): boolean => process.memoryUsage().arrayBuffers > (PARTS / 16) * PART_BYTES;
   const parts = Array.from({ length: PARTS / 8 }, () => Buffer.allocUnsafeSlow(PART_BYTES));
   assert.ok(isLeft());
   parts.length = 0;
-  await until('the buffers are collected', () => Promise.resolve(isThorough && !isLeft()));
+  await until('the buffers are collected', () => Promise.resolve(isRequested && !isLeft()));
   observer.disconnect();
 });
