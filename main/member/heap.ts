@@ -5,6 +5,7 @@
  * old generation, which in a quiet process is a few MiB away. A transfer then causes a full collection for every few
  * parts. After the transfer, nothing collects its last buffers for minutes.
  */
+import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 

@@ -27,7 +27,9 @@ test('DM-151 short-lived buffers are freed in frequent minor collections', () =>
 test('DM-152 an idle process collects the buffers that a transfer has left', async () => {
   let isRequested = false;
   const observer = new PerformanceObserver((list) => {
-    const details = list.getEntries().map(({ detail }) => detail as { readonly kind: number; readonly flags: number });
+    const details = list
+      .getEntries()
+      .map((entry) => Reflect.get(entry, 'detail') as { readonly kind: number; readonly flags: number });
     // The full collections that V8 starts by itself have flags.
     isRequested ||= details.some(({ kind, flags }) => kind === constants.NODE_PERFORMANCE_GC_MAJOR && flags === 0);
   });
