@@ -112,10 +112,16 @@ export class CopyFolder {
       this.#copies = copies;
       throw error;
     }
+    const names = await this.#names();
+    // A backup or temporary file that a program left may hold work, and keeps the folder. A program can then still
+    // save into it, so the scans go on.
+    if (!names.every(isDisposable)) {
+      this.#copies = copies;
+      return this.refresh();
+    }
     this.#stopWatching();
     await this.#journalWrite;
-    for (const name of (await this.#names()).filter(isDisposable)) await rm(join(folder, name), { force: true });
-    // A backup or temporary file that a program left may hold work, and keeps the folder.
+    for (const name of names) await rm(join(folder, name), { force: true });
     await rmdir(folder).catch(() => undefined);
     await rm(journalOf(folder), { force: true });
   }

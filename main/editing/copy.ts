@@ -10,7 +10,7 @@ import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { EMPTY_CONTEXT } from '../../p2p/index.ts';
 import { ApiError, fromDiskError } from '../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../contract/index.ts';
-import { checkFileSize } from '../files/files.ts';
+import { checkFileSize } from '../files/uploads.ts';
 import { unusedKey } from '../jobs/unused-key.ts';
 import { hashOf } from '../moves/marks.ts';
 import { t } from '../shared/messages/editing.ts';
@@ -196,7 +196,7 @@ export class Copy {
     const stored =
       size <= VALUE_BYTES_MAX
         ? { value: await buffer(chunks), contentType }
-        : await this.#team().files.store({ ...name, contentType, size, uploadId, w: 'any' }, chunks);
+        : await this.#team().files.uploads.store({ ...name, contentType, size, uploadId, w: 'any' }, chunks);
     return { ...stored, hash: hash.digest('hex') };
   }
 

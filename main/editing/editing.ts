@@ -6,6 +6,7 @@ import type { ReadOutcome } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Fetching, KeyName, WorkingCopy } from '../contract/index.ts';
 import { noTeam } from '../engine/call.ts';
+import { execute } from '../engine/outcomes.ts';
 import { EDITING_DIR } from '../shared/editing.ts';
 import { t } from '../shared/messages/editing.ts';
 import { t as errors } from '../shared/messages/errors.ts';
@@ -16,7 +17,7 @@ import { SETTLE_MS, type Copy } from './copy.ts';
 import { readJournal, type Journal } from './journal.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
 import { Presence } from './presence.ts';
-import { hashOfValue } from './target.ts';
+import { hashOfValue, unlessUnreachable } from './target.ts';
 
 /** The period of scans without an event, and of announcements. */
 const TICK_MS = 10_000;
@@ -137,7 +138,7 @@ export class Editing {
     const existing = (): readonly Copy[] => this.#copiesOf(name).filter(({ exists }) => exists);
     const changed = existing().find(({ isStored }) => !isStored);
     if (changed !== undefined) return reopened(changed);
-    const read = await team.moves.keys.read(name);
+    const read = await readToOpen(team, name);
     const [last] = existing();
     if (read.siblings.length === 0 && read.away !== undefined && last !== undefined) return reopened(last);
     const version = onlyVersionOf(read);
@@ -197,7 +198,9 @@ export class Editing {
   }
 
   #copiesIn(folders: readonly CopyFolder[]): readonly Copy[] {
-    return folders.flatMap(({ copies }) => copies).sort((a, b) => b.record.usedAt - a.record.usedAt);
+    // A deleted copy is still scanned while its folder has other files.
+    const isShown = ({ exists, isStored, info }: Copy): boolean => exists || !isStored || info.open !== 'no';
+    return folders.flatMap(({ copies }) => copies.filter(isShown)).sort((a, b) => b.record.usedAt - a.record.usedAt);
   }
 }
 
@@ -220,4 +223,14 @@ function onlyVersionOf({ siblings, away }: ReadOutcome): Checkout['version'] {
 
 function idOf({ bucket, key }: KeyName): string {
   return JSON.stringify([bucket, key]);
+}
+
+/** While the owners of a key are offline, this device's local copy of the key answers. */
+async function readToOpen({ engine, moves }: EditingTeam, name: KeyName): Promise<ReadOutcome> {
+  const read = await unlessUnreachable(moves.keys.read(name));
+  if (read !== undefined && (read.siblings.length > 0 || read.away === undefined)) return read;
+  return execute(engine, { kind: 'get', ...name, r: 'one' }, 'read').catch((error: unknown) => {
+    if (read === undefined) throw error;
+    return read;
+  });
 }

@@ -8,7 +8,7 @@ export interface EditingTeam {
   readonly engine: Pick<Engine, 'execute' | 'onNotice'>;
   /** Reads and writes with the offline fallback, and protects the parts of the files that it writes. */
   readonly moves: MovePorts;
-  readonly files: Pick<Files, 'read' | 'store'>;
+  readonly files: Pick<Files, 'read' | 'uploads'>;
 }
 
 export interface EditingPorts {

@@ -1,9 +1,10 @@
 /** Decides where a save is written, and which versions it replaces. */
 import { createHash } from 'node:crypto';
-import { EMPTY_CONTEXT, union, type CausalContext, type ReadSibling } from '../../p2p/index.ts';
+import { EMPTY_CONTEXT, union, type CausalContext, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
 import { homeAfter, lineageOf } from '../moves/lineage.ts';
 import { arrivalMark, contextOf, covering, departuresIn } from '../moves/marks.ts';
 import type { MovePorts } from '../moves/move-log.ts';
+import { hasCode } from '../shared/reads.ts';
 import type { CopyRecord } from './journal.ts';
 
 type Origin = Pick<CopyRecord, 'name' | 'context' | 'seen' | 'base'>;
@@ -19,7 +20,8 @@ export interface Target extends Omit<Origin, 'base'> {
  */
 export async function targetOf(ports: MovePorts, { name, context, seen, base }: Origin): Promise<Target> {
   const isBase = ({ value }: ReadSibling): boolean => value !== undefined && hashOfValue(value) === base;
-  const read = await ports.keys.read(name);
+  const read = await unlessUnreachable(ports.keys.read(name));
+  if (read === undefined) return { name, context, seen, past: seen };
   const here = { name, context, seen, past: union(seen, covering(read.siblings.filter(isBase))) };
   if (departuresIn(contextOf(read)).length === 0) return here;
   const lineage = await lineageOf(ports, name, read, (await ports.keys.history(name)).versions);
@@ -43,4 +45,12 @@ export async function contextOfWrite(ports: MovePorts, { name }: Origin, writeId
 
 export function hashOfValue(value: Uint8Array): string {
   return createHash('sha256').update(value).digest('hex');
+}
+
+/** Resolves with `undefined` if no owner of the key is online. */
+export function unlessUnreachable(read: Promise<ReadOutcome>): Promise<ReadOutcome | undefined> {
+  return read.catch((error: unknown) => {
+    if (hasCode(error, 'QUORUM_UNREACHABLE')) return undefined;
+    throw error;
+  });
 }

@@ -26,7 +26,8 @@ import {
 } from '../formats/schemas.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
-import { checkFileSize, type Files } from './files.ts';
+import type { Files } from './files.ts';
+import { checkFileSize } from './uploads.ts';
 import { findVersion } from './one-version.ts';
 import { withFallback } from '../engine/offline-fallback.ts';
 import { PART_BYTES_MAX } from '../shared/content-cut.ts';
@@ -72,7 +73,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: flag }),
     phone: true,
     async handle(host, { uploadId, size, cutsByContent, ...name }) {
-      const { id, generation, stored } = await host.session.files.begin(name, uploadId, size, cutsByContent);
+      const { id, generation, stored } = await host.session.files.uploads.begin(name, uploadId, size, cutsByContent);
       return {
         fileId: id,
         ...(generation !== undefined && { generation }),
@@ -98,7 +99,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       const offset = part.generation === undefined ? index * PART_BYTES : index;
       checkFileSize(offset + part.bytes.length);
       const hash = await withFallback({ ...part, offset }, (options) =>
-        host.session.files.storePart({ bucket, key }, options),
+        host.session.files.uploads.storePart({ bucket, key }, options),
       );
       return { hash: hash.toString('base64url') };
     },
@@ -118,7 +119,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     handle(host, { uploadId, fileId, generation, size, hashes, sizes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
       return withFallback(write, async (options) => {
-        const record = await host.session.files.recordOf(options, {
+        const record = await host.session.files.uploads.recordOf(options, {
           uploadId,
           fileId,
           generation,

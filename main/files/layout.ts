@@ -21,8 +21,8 @@ export interface UploadName {
 export interface Upload extends UploadName {
   /** The parts that earlier attempts have stored, by offset. A changed file may have several at one offset. */
   readonly stored: readonly Part[];
-  /** The bytes after the last part of each interrupted attempt. They serve only to resume. */
-  readonly rests?: readonly Part[];
+  /** The bytes after the last part of an interrupted attempt. They serve only to resume. */
+  readonly rest?: Part | undefined;
   /** The parts of the file's other versions, which need not be stored again. */
   readonly shared: readonly StoredPart[];
 }
@@ -83,7 +83,10 @@ export function restKeyIn(upload: UploadName, offset: number, hash: Buffer): str
 }
 
 /** Gives each part its offset in the upload that wrote it, and sorts by it. */
-export function asUploaded(parts: readonly StoredPart[]): Pick<Upload, 'stored' | 'rests'> {
+export function asUploaded(parts: readonly StoredPart[]): {
+  readonly stored: readonly Part[];
+  readonly rests: readonly Part[];
+} {
   const placed = parts
     .map((part) => {
       const { generation, place = 0 } = partNameOf(part.key) ?? {};

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
@@ -140,6 +140,22 @@ test('FI-54 a device that keeps a folder opens a later version alone', async () 
   const fetched = (await partsAt(KEEPER)).filter((path) => !before.includes(path));
   assert.ok(fetched.length <= 3, `${fetched.length} parts were fetched for one insertion`);
   await opensAlone(KEEPER, { [large]: SECOND, [small]: SMALL, 'plans/early.pdf': EARLY });
+});
+
+test('FI-65 a kept file is edited while all its owners are off', async () => {
+  const [, , key = ''] = await foreignKeys(3);
+  await write(WRITER, key, FIRST);
+  await untilHere(KEEPER, key, FIRST, 'folder');
+  const others = [...members.keys()].filter((index) => index !== KEEPER);
+  await Promise.all(others.map((index) => at(index).stop()));
+  await soon(async () => assert.equal((await at(KEEPER).ask('GET', '/v1/status')).json().counts.alive, 1));
+  const opened = await at(KEEPER).ask('POST', `${pathOf(key)}/edit`);
+  assert.equal(opened.status, 200, opened.text);
+  await writeFile(opened.json().path, SECOND);
+  await soon(async () => assert.match(await ringleaf(KEEPER, 'edits', '--json'), /"saves":1/));
+  await Promise.all(others.map(restart));
+  await soon(async () => assert.ok((await at(WRITER).ask('GET', pathOf(key))).bytes.equals(SECOND)));
+  await allSeeAll(members);
 });
 
 test('FI-54 a device that was off catches up on a kept folder', async () => {

@@ -1,6 +1,6 @@
 /** Streams files over HTTP in both directions. Concurrency is limited, because each transfer buffers a few parts. */
 import type { IncomingMessage } from 'node:http';
-import { checkFileSize, type EncodedManifest } from '../../files/files.ts';
+import { checkFileSize, type EncodedManifest } from '../../files/uploads.ts';
 import { PART_BYTES, manifestOf } from '../../formats/manifest.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { sendContent } from './content.ts';
@@ -59,7 +59,7 @@ export class FileTransfers {
         ...((w === 'any' || fallback === true) && { w: 'any' as const }),
       };
       return await this.#inTurn(() =>
-        this.#dispatch.files().store(incoming, Buffer.isBuffer(body) ? once(body) : body),
+        this.#dispatch.files().uploads.store(incoming, Buffer.isBuffer(body) ? once(body) : body),
       );
     } catch (error) {
       discard(request);
@@ -72,7 +72,9 @@ export class FileTransfers {
     { bucket = '', key = '' }: Name,
     uploadId: string,
   ): Promise<{ readonly received: number; readonly partBytes: number; readonly hashes: readonly string[] }> {
-    const hashes = await this.#dispatch.files().received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
+    const hashes = await this.#dispatch
+      .files()
+      .uploads.received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
     return {
       received: hashes.length * PART_BYTES,
       partBytes: PART_BYTES,

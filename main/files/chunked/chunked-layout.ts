@@ -11,13 +11,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { type Manifest, partNameOf, type StoredPart } from '../../formats/manifest.ts';
+import { type Manifest, type Part, partNameOf, type StoredPart } from '../../formats/manifest.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { newId } from '../file-ids.ts';
 import { HOUR_MS, versionsUnder } from '../key-versions.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
 import { partGone, type Parts, type PartsEngine } from '../parts.ts';
-import { factsOf, fingerprint, HOLD_NOTE, type ListedNote, listNotes, notedParts, noteKey, noteUser } from './notes.ts';
+import {
+  BROKE_NOTE,
+  factsOf,
+  fingerprint,
+  HOLD_NOTE,
+  type ListedNote,
+  listNotes,
+  notedParts,
+  noteKey,
+  noteUser,
+} from './notes.ts';
 
 /** A hold protects shared parts for an hour. An upload that has taken half as long checks them again. */
 const RECHECK_AFTER_MS = HOUR_MS / 2;
@@ -61,11 +71,34 @@ export class ChunkedLayout implements Layout {
       ({ key }) => (there.has(key) || !isWhole) && (unused.size === 0 || !unused.has(fingerprint(key))),
     );
     const own = [...(shares ? shared.filter(isOwn) : []), ...known.filter((part) => generationOf(part) === generation)];
-    return { id, generation, shared, ...asUploaded([...new Map(own.map(byKey)).values()]) };
+    const { stored } = asUploaded(own);
+    const broke = notes.filter(({ kind, name }) => kind === 'broke' && start !== undefined && name.startsWith(start));
+    const reached = await this.#reached(broke, shared);
+    const places = new Map([...stored, ...reached.shared].map((part) => [`${part.offset} ${part.key}`, part]));
+    return {
+      id,
+      generation,
+      shared,
+      stored: [...places.values()].toSorted((a, b) => a.offset - b.offset),
+      rest: asUploaded(known.filter(({ key }) => key === reached.rest)).rests[0],
+    };
   }
 
   begin(_name: KeyName, { id, generation }: UploadName): Promise<void> {
     return this.#parts.note(noteKey(id, 'hold', generation), {});
+  }
+
+  /**
+   * Records how far an interrupted attempt got. Its hold then protects only the upload's own parts.
+   * @param parts The file's parts so far.
+   * @param rest The key of the bytes after them.
+   */
+  async pause({ id, generation }: UploadName, parts: readonly Part[], rest: string | undefined): Promise<void> {
+    const shared = parts.flatMap((part) =>
+      generationOf(part) === generation ? [] : [[part.offset, fingerprint(part.key)]],
+    );
+    await this.#parts.note(noteKey(id, 'broke', generation), { shared, rest });
+    await this.#parts.note(noteKey(id, 'hold', generation), { isPaused: true });
   }
 
   async abandon(name: KeyName, { id, generation }: UploadName): Promise<void> {
@@ -127,6 +160,22 @@ export class ChunkedLayout implements Layout {
     return [];
   }
 
+  /** Reads the newest of an upload's `broke` notes. Parts that are no longer in `usable` are left out. */
+  async #reached(
+    notes: readonly ListedNote[],
+    usable: readonly StoredPart[],
+  ): Promise<{ readonly shared: readonly Part[]; readonly rest?: string | undefined }> {
+    const [newest] = notes.toSorted((a, b) => b.writtenAt - a.writtenAt);
+    const broke = newest && factsOf(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
+    if (broke === undefined) return { shared: [] };
+    const parts = new Map(usable.map((part) => [fingerprint(part.key), part]));
+    const shared = broke.shared.flatMap(([offset, name]) => {
+      const part = parts.get(name);
+      return part === undefined ? [] : { ...part, offset };
+    });
+    return { shared, rest: broke.rest };
+  }
+
   /** The id of a new file is its first generation, so it begins with `start` too. */
   async #findHold(start: string, versions: readonly Manifest[]): Promise<ListedNote | undefined> {
     for (const prefix of new Set([start, ...versions.map(({ id }) => `${id}/hold/${start}`)])) {
@@ -165,8 +214,22 @@ export class ChunkedLayout implements Layout {
   ): Promise<void> {
     const generations = new Set(parts.map(generationOf));
     if (isScarce) for (const { name } of uploads) await this.#parts.note(noteKey(id, 'scarce', name), {});
+    for (const { key } of uploads) await this.#parts.note(key, undefined);
     const verified = isScarce ? [] : notes.filter(({ kind, name }) => kind === 'scarce' && generations.has(name));
-    for (const { key } of [...uploads, ...verified]) await this.#parts.note(key, undefined);
+    if (verified.length === 0) return;
+    const named = new Set(parts.map(({ key }) => key));
+    const others = asUploaded((await this.#parts.known(id, 2)).parts).stored.filter(({ key }) => !named.has(key));
+    for (const { key, name } of verified)
+      if (await this.#haveCopies(others.filter((part) => generationOf(part) === name)))
+        await this.#parts.note(key, undefined);
+  }
+
+  async #haveCopies(parts: readonly StoredPart[]): Promise<boolean> {
+    for (const { key } of parts) {
+      const { needed, holders } = await this.#parts.copiesOf(key);
+      if (holders.length < needed) return false;
+    }
+    return true;
   }
 }
 

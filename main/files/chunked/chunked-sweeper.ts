@@ -17,6 +17,7 @@ import {
   versionsUnder,
 } from '../key-versions.ts';
 import type { Sweeper, Verdict } from '../layout.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
 import { newId } from '../file-ids.ts';
 import type { Parts } from '../parts.ts';
 import { generationOf, partsOf } from './chunked-layout.ts';
@@ -26,7 +27,7 @@ import {
   KEY_NOTE,
   type ListedNote,
   listNotes,
-  NOTED_PARTS_MAX,
+  HOLD_NOTE,
   noteKey,
   NOTES_PREFIX,
   noteUser,
@@ -45,8 +46,11 @@ interface Usage {
 
 /** A deletion stops after this time, so a `going` note that is an hour old was left by a crash. */
 const DELETING_MS_MAX = HOUR_MS / 2;
-/** Parts deleted between two checks of that time. */
-const DELETED_AT_ONCE = 64;
+const DELETED_AT_ONCE = 4;
+/** Parts in one `going` note. It then stays below 4 KiB, which a full device still accepts. */
+const GOING_PARTS_MAX = 200;
+/** Parts in the `unused` note. It then stays below 64 KiB, which a device with little space still accepts. */
+const NOTED_PARTS_MAX = 4_000;
 
 export class ChunkedSweeper implements Sweeper {
   readonly #init: SweeperInit;
@@ -70,8 +74,8 @@ export class ChunkedSweeper implements Sweeper {
     for (const user of users) await noteUser(this.#parts, id, user);
     const due = await this.#due(id, isUrgent);
     if (typeof due === 'string') return;
-    for (let first = 0; first < due.length; first += NOTED_PARTS_MAX)
-      await this.#delete(id, due.slice(first, first + NOTED_PARTS_MAX));
+    for (let first = 0; first < due.length; first += GOING_PARTS_MAX)
+      await this.#delete(id, due.slice(first, first + GOING_PARTS_MAX));
     const usage = await this.#usage(id);
     // The notes go last, so that the next sweep finds an interrupted deletion.
     const isEmpty = usage?.isOver === true && usage.unused.length === 0;
@@ -85,7 +89,11 @@ export class ChunkedSweeper implements Sweeper {
     if (usage === undefined) return 'waiting';
     const { notes, unused, isOver, absent } = usage;
     const key = noteKey(id, 'unused');
-    const stale = notes.filter((note) => note.kind === 'going' && this.#isOlder(note, HOUR_MS));
+    const stale = notes.filter(
+      (note) =>
+        (note.kind === 'going' && this.#isOlder(note, HOUR_MS)) ||
+        (note.kind === 'broke' && this.#isOlder(note, RESUMABLE_MS)),
+    );
     await this.#parts.remove(stale.map((note) => note.key));
     if (unused.length === 0 && (!isOver || notes.length === 0)) {
       if (notes.some(({ kind }) => kind === 'unused')) await this.#parts.remove([key]);
@@ -121,7 +129,9 @@ export class ChunkedSweeper implements Sweeper {
     const known = await this.#parts.known(id, 2);
     const { notes, isWhole } = await listNotes(this.#parts, `${id}/`);
     const holds = notes.filter((note) => note.kind === 'hold' && !this.#isOlder(note, RESUMABLE_MS));
-    if (!isWhole || holds.some((hold) => !this.#isOlder(hold, HOUR_MS))) return undefined;
+    if (!isWhole) return undefined;
+    for (const { key } of holds.filter((hold) => !this.#isOlder(hold, HOUR_MS)))
+      if (factsOf(HOLD_NOTE, (await this.#parts.quorumNote(key))?.facts)?.isPaused !== true) return undefined;
     const absent = offlineMembers(this.#init);
     const used = new Set<string>();
     for (const { key } of notes.filter(({ kind }) => kind === 'key')) {
@@ -147,8 +157,9 @@ export class ChunkedSweeper implements Sweeper {
     try {
       const unused = new Set((await this.#usage(id))?.unused);
       const doomed = keys.filter((key) => unused.has(key));
-      for (let first = 0; first < doomed.length && Date.now() < untilMs; first += DELETED_AT_ONCE)
-        await this.#parts.remove(doomed.slice(first, first + DELETED_AT_ONCE));
+      await eachLimit(doomed, DELETED_AT_ONCE, async (key) => {
+        if (Date.now() < untilMs) await this.#parts.remove([key]);
+      });
     } finally {
       await this.#parts.note(going, undefined);
     }

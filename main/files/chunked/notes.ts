@@ -3,6 +3,8 @@
  *
  *     chunked/ID/key/hash of a key   {"bucket", "key"}: versions of this key may refer to the file
  *     chunked/ID/hold/GENERATION     {"result"}: an upload, or the write of a manifest, is under way
+ *                                    {"isPaused"}: the upload was interrupted
+ *     chunked/ID/broke/GENERATION    {"shared", "rest"}: how far its last interrupted attempt got
  *     chunked/ID/scarce/GENERATION   some parts of this finished upload may have too few copies
  *     chunked/ID/unused              {"parts", "unheard"}: no version referred to these parts
  *     chunked/ID/going/RANDOM        {"parts"}: a member is deleting these parts
@@ -11,7 +13,7 @@ import * as v from 'valibot';
 import type { KeyName } from '../../contract/index.ts';
 import { hashOfName, type Parts, sha256 } from '../parts.ts';
 
-export type NoteKind = 'key' | 'hold' | 'scarce' | 'unused' | 'going';
+export type NoteKind = 'key' | 'hold' | 'broke' | 'scarce' | 'unused' | 'going';
 
 export interface ListedNote {
   readonly key: string;
@@ -24,14 +26,17 @@ export interface ListedNote {
 }
 
 export const NOTES_PREFIX = 'chunked/';
-/** Parts in one note. The note then stays below 64 KiB, which a device with little disk space still accepts. */
-export const NOTED_PARTS_MAX = 4_000;
 /** 66 bits. */
 const FINGERPRINT_LENGTH = 11;
 
 export const KEY_NOTE = v.object({ bucket: v.string(), key: v.string() });
 /** `result` is the fingerprint of the manifest that the upload has produced. */
-export const HOLD_NOTE = v.object({ result: v.string() });
+export const HOLD_NOTE = v.object({ result: v.optional(v.string()), isPaused: v.optional(v.boolean()) });
+/** `shared` has the offset and the key's fingerprint of each reused part. `rest` is the key of the bytes after them. */
+export const BROKE_NOTE = v.object({
+  shared: v.array(v.tuple([v.number(), v.string()])),
+  rest: v.optional(v.string()),
+});
 /** `parts` are fingerprints of keys. `unheard` are the members that were offline at every sweep since. */
 export const PARTS_NOTE = v.object({ parts: v.array(v.string()), unheard: v.optional(v.array(v.string()), []) });
 

@@ -24,7 +24,9 @@ export class EqualLayout implements Layout {
    */
   async resume(name: KeyName, start: string): Promise<Upload | undefined> {
     const id = await this.claims.inUse(name, start);
-    return id === undefined ? undefined : { id, ...asUploaded((await this.#parts.known(id, 1)).parts), shared: [] };
+    return id === undefined
+      ? undefined
+      : { id, stored: asUploaded((await this.#parts.known(id, 1)).parts).stored, shared: [] };
   }
 
   create(start: string | undefined): Upload {

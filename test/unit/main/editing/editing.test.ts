@@ -219,6 +219,16 @@ test('FI-72 an unchanged copy is deleted when the user is done, or a week after 
   assert.deepEqual(readdirSync(join(office.dataDir, 'editing')), []);
 });
 
+test('FI-72 a save into a folder that outlives its copy is still stored', async (t) => {
+  const { office, path, save, beside } = await opened(t);
+  writeFileSync(beside('Budget.xlsx~'), 'backup');
+  await office.settle(2 * KEPT_MS);
+  assert.deepEqual([existsSync(path), office.states], [false, []]);
+  await office.restart();
+  await save('1');
+  assert.deepEqual(await office.texts(), ['1']);
+});
+
 test('FI-73 a file saved under another name becomes a new file beside the first', async (t) => {
   const { office, save, beside } = await opened(t);
   const [taken, free] = [

@@ -9,7 +9,8 @@ import type { WriteResult } from '../../../../main/contract/index.ts';
 import { importLines } from '../../../../main/backup/transfer-import.ts';
 import { Collector } from '../../../../main/files/collector.ts';
 import { Claims } from '../../../../main/files/equal/claims.ts';
-import { Files, type EncodedManifest, type Incoming } from '../../../../main/files/files.ts';
+import { Files } from '../../../../main/files/files.ts';
+import type { EncodedManifest, Incoming } from '../../../../main/files/uploads.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
 import { UnreplicatedFiles, type ScarceInit } from '../../../../main/files/unreplicated-files.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
@@ -40,7 +41,7 @@ function bodyOf(letters: string): Buffer {
 }
 
 const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<EncodedManifest> =>
-  files.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
+  files.uploads.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
 
 function manifestOf({ value, contentType }: EncodedManifest): Manifest {
   const manifest = decodeManifest(value, contentType);
@@ -55,9 +56,9 @@ async function storeHere(team: SmallTeam, scarce: UnreplicatedFiles | undefined)
     ...(scarce && { scarce }),
   });
   const body = bodyOf('ab');
-  await files.begin(NAME, 'lift', body.length);
+  await files.uploads.begin(NAME, 'lift', body.length);
   for (const from of [0, PART_BYTES])
-    await files.storePart(NAME, {
+    await files.uploads.storePart(NAME, {
       uploadId: 'lift',
       offset: from,
       bytes: body.subarray(from, from + PART_BYTES),
@@ -119,7 +120,11 @@ test('FI-2 another file under a used upload id replaces nothing', async () => {
   const first = manifestOf(await store(files, 'abc'));
   await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES }), { code: 'BAD_REQUEST' });
   assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
-  assert.equal((await files.received(NAME, 'lift')).length, 1, 'only what both have in common is surely of this file');
+  assert.equal(
+    (await files.uploads.received(NAME, 'lift')).length,
+    1,
+    'only what both have in common is surely of this file',
+  );
   const second = manifestOf(await store(files, 'axc'));
   assert.ok((await buffer(files.read(second))).equals(bodyOf('axc')));
   assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
@@ -202,7 +207,7 @@ test('FI-3 a failed upload without an id is marked unused', async () => {
     yield await Promise.resolve(bodyOf('ab'));
     throw new Error('the line went dead');
   }
-  await assert.rejects(files.store(nameless, broken()), /went dead/);
+  await assert.rejects(files.uploads.store(nameless, broken()), /went dead/);
   assert.ok(team.partsAt('a').length > 0);
   await sweep(team, files, engineOf(team));
   assert.deepEqual(team.partsAt('a'), []);
@@ -243,20 +248,20 @@ test('FI-4 a resumed upload needs space only for the remainder', async () => {
   const size = 3 * PART_BYTES;
   await store(filesOf(team), 'ab');
   await store(filesOf(team, PART_BYTES), 'abc', { size });
-  assert.equal((await filesOf(team, 0).begin(NAME, 'lift', size)).stored.length, 3);
-  await assert.rejects(filesOf(team, PART_BYTES).begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
+  assert.equal((await filesOf(team, 0).uploads.begin(NAME, 'lift', size)).stored.length, 3);
+  await assert.rejects(filesOf(team, PART_BYTES).uploads.begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
 });
 
 test('FI-12 an upload continues without a file id', async () => {
   const files = filesOf(new SmallTeam('a'));
   const size = PART_BYTES;
-  const { id } = await files.begin(NAME, 'lift', size);
-  const hash = await files.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
+  const { id } = await files.uploads.begin(NAME, 'lift', size);
+  const hash = await files.uploads.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
   const record = { uploadId: 'lift', size, contentType: 'video/x', hashes: [hash] };
-  const manifest = manifestOf(await files.recordOf(NAME, record));
+  const manifest = manifestOf(await files.uploads.recordOf(NAME, record));
   assert.equal(manifest.id, id);
   assert.ok((await buffer(files.read(manifest))).equals(bodyOf('a')));
-  await assert.rejects(files.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
+  await assert.rejects(files.uploads.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
 });
 
 test('FI-6 a read waiting for a device does not block other reads', async () => {
@@ -458,7 +463,7 @@ test('FI-4 an upload of unknown size stops when the disk is full', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team, 0);
   const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
-  await assert.rejects(files.store(INCOMING, body), { code: 'VALUE_TOO_LARGE' });
+  await assert.rejects(files.uploads.store(INCOMING, body), { code: 'VALUE_TOO_LARGE' });
   assert.ok(team.partsAt('a').length < 128);
 });
 
@@ -544,6 +549,6 @@ test('FI-21 a folder is counted once after its quota was raised', async () => {
     await files.folders.limit(NAME.bucket, 9 * PART_BYTES);
     yield bodyOf('bcdef');
   }
-  await files.store(INCOMING, body());
+  await files.uploads.store(INCOMING, body());
   assert.equal(counts, 2, 'before the first part, and where the first bound ended');
 });

@@ -182,7 +182,7 @@ test('FI-3 an interrupted upload is invisible and can be resumed', async () => {
   await assert.rejects(
     member.dispatch
       .files()
-      .store(
+      .uploads.store(
         {
           bucket: 'manuals',
           key: 'broken.pdf',
@@ -326,7 +326,7 @@ test('FI-3 an abandoned upload’s parts are deleted after a month', async () =>
   const left = async (): Promise<number> => (await storedParts()).filter((part) => !before.includes(part)).length;
   const files = member.dispatch.files();
   await assert.rejects(
-    files.store(
+    files.uploads.store(
       { bucket: 'manuals', key: 'never', contentType: 'a/b', uploadId: 'x', size: 10_000_000 },
       Readable.from([BYTES]),
     ),

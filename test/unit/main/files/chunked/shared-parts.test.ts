@@ -11,13 +11,15 @@ import type { KeyName, WriteResult } from '../../../../../main/contract/index.ts
 import type { Engine } from '../../../../../main/engine/engine.ts';
 import { expect, toWriteResult } from '../../../../../main/engine/outcomes.ts';
 import { Collector } from '../../../../../main/files/collector.ts';
-import { Files, type Incoming } from '../../../../../main/files/files.ts';
+import { Files } from '../../../../../main/files/files.ts';
+import type { Incoming } from '../../../../../main/files/uploads.ts';
 import { sha256 } from '../../../../../main/files/parts.ts';
 import {
   decodeManifest,
   encodeManifest,
   type Manifest,
   PART_BYTES,
+  partKey,
   storedTypeOf,
 } from '../../../../../main/formats/manifest.ts';
 import { PARTS_BUCKET } from '../../../../../p2p/index.ts';
@@ -57,7 +59,7 @@ class Office extends SmallTeam {
 
   async upload(body: Buffer | AsyncIterable<Buffer>, more: Partial<Incoming> = {}): Promise<Manifest> {
     const incoming = { ...NAME, contentType: 'video/x', ...more };
-    const { value, contentType } = await this.files.store(
+    const { value, contentType } = await this.files.uploads.store(
       incoming,
       Buffer.isBuffer(body) ? Readable.from([body]) : body,
     );
@@ -261,7 +263,7 @@ test('FI-35 emptied files are freed at once, but only with all devices online', 
   const office = new Office('a', 'b', 'c');
   const { id } = await office.save(FILM);
   const old = new Files({ engine: office.engine, roomBytes: () => Promise.resolve(Infinity) });
-  const { value, contentType } = await old.store({ ...COPY, contentType: 'a/b' }, Readable.from([FILM]));
+  const { value, contentType } = await old.uploads.store({ ...COPY, contentType: 'a/b' }, Readable.from([FILM]));
   const equal = decodeManifest(value, contentType) ?? assert.fail();
   await office.keep(equal, COPY);
   await setImmediate();
@@ -283,7 +285,7 @@ test('FI-3 an upload resumes at any multiple, with the parts of an uninterrupted
   let from = 0;
   for (const end of [700_000, 2_700_000, 4 * MIB]) {
     await assert.rejects(office.upload(brokenAfter(FILM.subarray(from, end)), { ...more, from }), /went dead/);
-    const hashes = await office.files.received(NAME, 'u');
+    const hashes = await office.files.uploads.received(NAME, 'u');
     assert.equal(hashes.length, Math.floor(end / PART_BYTES));
     from = hashes.length * PART_BYTES;
     assert.deepEqual(hashes.at(-1), sha256(FILM.subarray(from - PART_BYTES, from)));
@@ -341,12 +343,12 @@ test('FI-2 shared parts that were written apart get their copies first', async (
 test('FI-12 a window’s upload is cut by content, and a retry has the same manifest', async () => {
   const office = new Office('a');
   const send = async (): Promise<Manifest> => {
-    const { id, generation } = await office.files.begin(NAME, 'u', FILM.length, true);
+    const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length, true);
     const upload = { uploadId: 'u', fileId: id, generation };
     const parts = partsOf(FILM);
     let end = 0;
     for (const bytes of parts)
-      await office.files.storePart(NAME, { ...upload, bytes, offset: (end += bytes.length) - bytes.length });
+      await office.files.uploads.storePart(NAME, { ...upload, bytes, offset: (end += bytes.length) - bytes.length });
     const record = {
       ...upload,
       size: end,
@@ -354,7 +356,7 @@ test('FI-12 a window’s upload is cut by content, and a retry has the same mani
       hashes: parts.map(sha256),
       sizes: parts.map(({ length }) => length),
     };
-    const { value, contentType } = await office.files.recordOf(NAME, record);
+    const { value, contentType } = await office.files.uploads.recordOf(NAME, record);
     return decodeManifest(value, contentType) ?? assert.fail();
   };
   const first = await send();
@@ -363,4 +365,68 @@ test('FI-12 a window’s upload is cut by content, and a retry has the same mani
   await office.save(CHANGED);
   assert.ok(office.parts.length <= first.parts.length + 2);
   assert.ok((await office.files.readRange(first, MIB - 5, 2 * MIB)).equals(FILM.subarray(MIB - 5, 2 * MIB)));
+});
+
+test('FI-3 attempts that are shorter than a part still finish', async () => {
+  const office = new Office('a');
+  const more = { uploadId: 'u', size: FILM.length };
+  for (let from = 0; from + 600_000 < FILM.length; from += PART_BYTES) {
+    await assert.rejects(office.upload(brokenAfter(FILM.subarray(from, from + 600_000)), { ...more, from }), /dead/);
+    assert.equal((await office.files.uploads.received(NAME, 'u')).length * PART_BYTES, from + PART_BYTES);
+  }
+});
+
+test('FI-3 a new version resumes after the parts that it shares', async () => {
+  const office = new Office('a');
+  await office.save(FILM);
+  const more = { uploadId: 'u', size: CHANGED.length };
+  await assert.rejects(office.upload(brokenAfter(CHANGED.subarray(0, 2 * MIB)), more));
+  await assert.rejects(
+    office.upload(brokenAfter(CHANGED.subarray(2 * MIB, 5 * MIB)), { ...more, from: 2 * MIB }),
+    /dead/,
+  );
+  assert.equal((await office.files.uploads.received(NAME, 'u')).length * PART_BYTES, 5 * MIB);
+  const second = await office.save(CHANGED.subarray(5 * MIB), { ...more, from: 5 * MIB });
+  await office.mustRead(second, CHANGED);
+  assert.deepEqual(await office.upload(CHANGED.subarray(5 * MIB), { ...more, from: 5 * MIB }), second);
+});
+
+test('FI-35 an interrupted upload does not hold back the other parts', async () => {
+  const office = new Office('a');
+  const first = await office.save(FILM);
+  await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
+  office.expire(NAME, 0);
+  assert.equal(await office.collecting((collector) => collector.free([first.id])), true);
+  assert.deepEqual(
+    office.parts.filter((key) => keysOf(first).includes(key)),
+    [],
+  );
+  assert.deepEqual(await office.files.uploads.received(NAME, 'u'), []);
+});
+
+test('FI-35 a deletion writes only notes that a full device accepts', async () => {
+  const office = new Office('a');
+  const { id } = await office.save(FILM);
+  for (let place = 1; place <= 400; place += 1)
+    await office.files.parts.write(
+      partKey({ id, generation: id, place, hash: sha256(FILM.subarray(0, 1)) }),
+      FILM.subarray(0, 1),
+      { isAwaited: false },
+    );
+  office.expire(NAME, 0);
+  office.before = (command) => void assert.ok(command.kind !== 'put' || (command.value?.length ?? 0) < 3_500);
+  assert.deepEqual([await office.collecting((collector) => collector.free([id])), office.parts], [true, []]);
+});
+
+test('FI-2 parts that were written apart are verified until all have their copies', async () => {
+  const office = new Office('a', 'b');
+  office.only('a');
+  await office.save(FILM, { w: 'any' });
+  office.only('a', 'b');
+  await office.save(FILM.subarray(0, 2 * MIB));
+  const again = await office.save(FILM);
+  assert.deepEqual(
+    keysOf(again).filter((key) => !office.keysAt('b', 'chunk/').includes(key)),
+    [],
+  );
 });
