@@ -29,7 +29,8 @@ export class PartPacer {
   #underWay = 0;
   /** When the current pause ends. */
   #restedMs = Number.NEGATIVE_INFINITY;
-  #isPolling = false;
+  /** When the earliest pending timer fires. */
+  #wakeMs = Number.POSITIVE_INFINITY;
 
   /** @param atOnce Concurrent parts allowed while throttling. */
   constructor(kernel: Kernel, atOnce: number) {
@@ -52,12 +53,15 @@ export class PartPacer {
       this.#waiting.shift();
       this.#begin(next.work);
     }
-    if (this.#waiting.length === 0 || this.#isPolling) return;
-    this.#isPolling = true;
+    if (this.#waiting.length === 0) return;
     const { nowMs } = this.#kernel.now;
-    const restMs = this.#restedMs > nowMs ? this.#restedMs - nowMs : POLL_EVERY_MS;
-    this.#kernel.after(Math.min(restMs, POLL_EVERY_MS), () => {
-      this.#isPolling = false;
+    const waitMs = Math.min(this.#restedMs > nowMs ? this.#restedMs - nowMs : POLL_EVERY_MS, POLL_EVERY_MS);
+    const wakeMs = nowMs + waitMs;
+    if (wakeMs >= this.#wakeMs) return;
+    this.#wakeMs = wakeMs;
+    this.#kernel.after(waitMs, () => {
+      if (this.#wakeMs !== wakeMs) return;
+      this.#wakeMs = Number.POSITIVE_INFINITY;
       this.#go();
     });
   }

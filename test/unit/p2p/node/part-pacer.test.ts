@@ -71,6 +71,14 @@ test('FI-24 interactive requests get half of the time', () => {
   }, first);
 });
 
+test('FI-24 a quick part is followed by a short pause', () => {
+  const world = new World();
+  world.ask();
+  world.bring(10, 10);
+  world.wait(200, true);
+  assert.equal(world.begun.length, 10);
+});
+
 test('FI-24 parts are not throttled without interactive requests', () => {
   const world = new World();
   world.bring(4, 100);
