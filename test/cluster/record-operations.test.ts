@@ -64,7 +64,7 @@ test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () =
   for (const [body, cause] of [
     ['', /not a JSON object/],
     ['{}', /names no field/],
-    ['{"add": {"a": 1}}', /add: the body takes/],
+    ['{"times": {"a": 1}}', /times: the body takes/],
     ['{"unset": [1]}', /unset: the body takes/],
     ['{"set": {"a": 2}, "unset": ["a"]}', /each field only once/],
   ] as const) {

@@ -225,6 +225,7 @@ test('CQ-7 names of writers are looked up one by one', async () => {
     value: new Uint8Array(1),
     contentType: 't/x',
     dot: `${writtenBy}:1`,
+    past: { upper: new Map(), except: [] },
     writtenBy,
     writtenAt: 0,
   });
