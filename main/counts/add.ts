@@ -76,7 +76,7 @@ export async function prepareAddition(
   if (earlier !== undefined) {
     const asked = wanted.map(({ field, amount }) => ({ field, amount: decimalText(amount) }));
     if (summaryOf(earlier.changes) !== summaryOf(asked)) throw new ApiError('BAD_REQUEST', WRITE_ID_REUSED);
-    return putOf(name, target, attempts);
+    return putOf(name, target, isFollowedIn(ports, name.bucket) ? attempts : [earlier]);
   }
   const changes: Change[] = [];
   for (const addition of wanted) {
@@ -93,7 +93,8 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
   const { attempts, isWhole } = attemptsIn(entry);
   if (!isWhole) return { state: 'several-notes', read: entry };
   const [first] = attempts;
-  if (first !== undefined && attempts.length > 1) {
+  // Where members do not add siblings up, each attempt is a sibling, and a user keeps one of them.
+  if (first !== undefined && attempts.length > 1 && isFollowedIn(ports, first.name.bucket)) {
     const [origin = ''] = key.split('/');
     const home = await homeOf(ports, first, origin);
     if (home === 'waiting') return { state: 'waiting', read: entry };

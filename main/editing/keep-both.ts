@@ -4,8 +4,9 @@ import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { splitExtension } from '../formats/name-type.ts';
 import { unusedKey } from '../jobs/unused-key.ts';
+import { alignedRead, needsAligning } from '../moves/counted.ts';
 import { covering } from '../moves/marks.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
 import { isLive, writeStep } from '../moves/writes.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -25,7 +26,9 @@ export async function keepBoth(
   { dot, others, ...name }: KeepBoth,
   writerOf: (member: string) => string,
 ): Promise<readonly string[]> {
-  const { siblings } = await ports.keys.read(name);
+  const read = await ports.keys.read(name);
+  const isCounted = needsAligning(read) && isFollowedIn(ports, name.bucket);
+  const { siblings } = isCounted ? (await alignedRead(ports, name, read)).read : read;
   const kept = siblings.find((one) => one.dot === dot && isLive(one));
   const rest = siblings.filter((one) => one !== kept && (others?.includes(one.dot) ?? true));
   if (kept === undefined || others?.some((other) => !siblings.some((one) => one.dot === other)) === true)

@@ -2,6 +2,7 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
+import { alignedDeleted } from '../moves/counted.ts';
 import { covering } from '../moves/marks.ts';
 import { hasArrived, moveKey } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
@@ -60,14 +61,13 @@ async function remove({ ports: { keys }, job, isResumed }: StepContext, name: Ke
 }
 
 /** Restores the given versions, so that an open conflict returns whole. Without them, it restores the last one. */
-async function undelete(
-  { ports: { keys }, isResumed }: StepContext,
-  name: KeyName,
-  dots: readonly string[],
-): Promise<void> {
-  const { siblings, context, versions } = await keys.history(name);
+async function undelete({ ports, isResumed }: StepContext, name: KeyName, dots: readonly string[]): Promise<void> {
+  const { keys } = ports;
+  const history = await keys.history(name);
+  const { siblings, context } = history;
   if (siblings.some(isLive) && isResumed) return;
   if (siblings.some(isLive) || siblings.every(isDeparture)) throw changed();
+  const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
   const restored = deleted.length > 0 ? deleted : versions.slice(0, 1);
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));

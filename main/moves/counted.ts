@@ -6,7 +6,7 @@
  * time that one record spends at one key. A move marks the record's movements again, for its stay at the new key,
  * and adds a mark that names the record by its first stay.
  */
-import { difference, EMPTY_CONTEXT, unionOf } from '../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
@@ -16,7 +16,17 @@ import { encodeValue, mergeVersionOf } from '../formats/values.ts';
 import { groupEqual, kindOf } from '../shared/merge/versions.ts';
 import { t } from '../shared/messages/errors.ts';
 import { Lineage } from './lineage.ts';
-import { departureMark, departuresIn, hashOf, hasMark, logOf, type MoveRef, originMark, originsIn } from './marks.ts';
+import {
+  departureMark,
+  departuresIn,
+  dotOf,
+  hashOf,
+  hasMark,
+  logOf,
+  type MoveRef,
+  originMark,
+  originsIn,
+} from './marks.ts';
 import { readMoves, type MovePorts } from './move-log.ts';
 import { type Content, isLive } from './writes.ts';
 
@@ -59,7 +69,12 @@ export async function counted(ports: MovePorts, name: KeyName, version: ReadSibl
   const { past, contentType, value } = version;
   const isRecord = isJsonType(contentType) || value?.[0] === OPENING_BRACE;
   if (!isRecord && !hasMovements(past)) return { version, movements: EMPTY_CONTEXT, origins: [] };
-  const stays = staysOf(await lineageSeenBy(ports, name, past), past);
+  // A record without movements does not have to wait for the log.
+  const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
+    if (hasMovements(past)) throw error;
+  });
+  if (lineage === undefined) return { version, movements: EMPTY_CONTEXT, origins: [] };
+  const stays = staysOf(lineage, past);
   const marked = stays.flatMap((stay) => originsIn(past, stay)).toSorted();
   const origins = marked.length > 0 ? marked : stays.map((stay) => hashOf(logOf(name), stay));
   return { version, movements: movementsIn(past, stays), origins };
@@ -128,6 +143,21 @@ export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOut
     siblings,
     sum: sumOf(siblings),
   };
+}
+
+/** Aligns the versions that a deletion has replaced together, so that undeleting one of them loses no movement. */
+export async function alignedDeleted<V extends ReadSibling>(
+  ports: MovePorts,
+  name: KeyName,
+  { siblings, versions }: { readonly siblings: readonly ReadSibling[]; readonly versions: readonly V[] },
+): Promise<readonly V[]> {
+  if (siblings.some(isLive) || !versions.some(({ past }) => hasMovements(past))) return versions;
+  const last = versions.filter(({ dot }) => !versions.some(({ past }) => covers(past, dotOf(dot))));
+  const all = await Promise.all(last.map(async (version) => ({ ...(await counted(ports, name, version)), version })));
+  return versions.map((version) => {
+    const one = all.find((other) => other.version === version);
+    return one === undefined ? version : aligned(one, all).version;
+  });
 }
 
 function sumOf(siblings: readonly Counted[]): Counted | undefined {

@@ -5,7 +5,7 @@ import type { Engine } from '../engine/engine.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../engine/outcomes.ts';
 import { hasMovements } from '../formats/movements.ts';
-import { aligned, alignedRead, counted, needsAligning } from './counted.ts';
+import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
 import { contextOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { movedTo, otherTitleOf, trailOf } from './trail.ts';
@@ -29,8 +29,9 @@ export async function readCounted(engine: Engine, params: Params<'get'>): Promis
 
 /** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
 export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  if (!needsAligning(read)) return read;
   const ports = movePortsOf(engine);
-  if (!needsAligning(read) || !isFollowedIn(ports, bucket)) return read;
+  if (!isFollowedIn(ports, bucket)) return read;
   const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
   if (aligned?.sum === undefined) return aligned?.read ?? read;
   const { rounds: _, isBaseOld: __, ...rest } = read;
@@ -49,7 +50,7 @@ export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: 
 export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
   const [ports, name] = [movePortsOf(engine), { bucket: params.bucket, key: params.key }];
-  const trail = await trailOf(ports, name, history);
+  const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
   return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
 }

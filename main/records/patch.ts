@@ -33,7 +33,9 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
     current !== undefined && (ifOneOf?.includes(current.fields.get(field) ?? null) ?? true);
   const applied = seen === undefined ? fields.filter(holds) : fields;
-  const base = current ?? (seen && parseRecord(seen.text, seen.context));
+  // A sibling must continue the text that its context stands for, or a count would get later movements twice.
+  const isCurrent = current !== undefined && (seen === undefined || fields.every(holds));
+  const base = isCurrent ? current : seen && parseRecord(seen.text, seen.context);
   if (base === undefined) return { applied: [], text: null, context: read.context };
 
   const changes = applied.filter(({ field, to }) => (base.fields.get(field) ?? null) !== to);
@@ -41,7 +43,7 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   if (changes.length === 0 && isConditional) return result;
 
   const text = changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), base.text);
-  const context = seen === undefined || fields.every(holds) ? base.context : seen.context;
+  const { context } = base;
   const contentType = read.siblings[0]?.contentType || 'application/json';
   /** @param identity Together with the caller's write id, identifies the write across retries. */
   const save = async (value: string, identity: unknown): Promise<PatchResult> => {

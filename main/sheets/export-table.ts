@@ -12,6 +12,7 @@ import { everyKey, readKeys, type Walk } from '../engine/every-key.ts';
 import { executeWithRetry, createYielder } from '../engine/backoff.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { encodeValue } from '../formats/values.ts';
+import { withCounts } from '../moves/reads.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 
@@ -75,7 +76,8 @@ export async function exportTable(
   for await (const { key, found } of only === undefined
     ? everyKey(engine, walk)
     : readSelectedKeys(engine, walk, only)) {
-    const siblings = found.siblings.filter(({ value }) => value !== undefined);
+    const counted = found.siblings.length > 1 ? await withCounts(engine, { bucket, key }, found) : found;
+    const siblings = counted.siblings.filter(({ value }) => value !== undefined);
     const fields = newestRecord(siblings);
     if (fields === undefined) {
       leftOut += 1;

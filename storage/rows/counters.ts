@@ -2,7 +2,7 @@
  * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
-import { PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
+import { COUNTS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
 
 export interface Counters {
@@ -47,7 +47,7 @@ export class CountersDraft {
   }
 
   addKeys(bucket: BucketName, keys: number): void {
-    if (keys === 0 || bucket === PARTS_BUCKET || bucket === TRASH_BUCKET) return;
+    if (keys === 0 || !hasCountedKeys(bucket)) return;
     this.keys = Math.max(0, this.keys + keys);
     this.#changed = true;
   }
@@ -127,4 +127,9 @@ export function decodeCounters(payload: Buffer): SavedCounters | undefined {
     counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes), fileBytes },
     countsParts: !withoutParts,
   };
+}
+
+/** The count of keys leaves out file parts, the Trash's markers and the ledger of counts. */
+export function hasCountedKeys(bucket: BucketName | undefined): boolean {
+  return bucket !== PARTS_BUCKET && bucket !== TRASH_BUCKET && bucket !== COUNTS_BUCKET;
 }

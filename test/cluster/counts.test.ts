@@ -100,6 +100,43 @@ test('CT-1 takings, retries and stocktakings made apart add up', TIMEOUT, async 
   assert.deepEqual(await counts(), [8, 9, 17]);
 });
 
+test('CT-4 a conflict keeps its movements when it is exported, kept twice or undeleted', TIMEOUT, async () => {
+  const keys = ['both', 'deleted'];
+  for (const key of keys) {
+    await create(key, '{"count":10,"t":"a"}');
+    const context = String((await read(key)).headers['x-causal-context']);
+    await patch(ada(), key, { set: { t: 'b' }, add: { count: -3 } });
+    const headers = { 'content-type': 'application/json', 'x-causal-context': context };
+    await writeToAll(ada(), path(key), { headers, body: '{"count":10,"t":"c"}' });
+  }
+  assert.match((await ada().ask('GET', '/v1/buckets/stock/export?format=csv')).text, /^both,7,/m);
+  const conflict = async (key: string): Promise<ReadResult> => (await read(key)).json();
+  const dot = (await conflict('both')).siblings.find(({ value }) => value?.includes('"c"'))?.dot;
+  assert.equal((await ada().ask('POST', `${path('both')}/keep-both`, { body: JSON.stringify({ dot }) })).status, 200);
+  await ada().ask('DELETE', path('deleted'), { headers: { 'x-causal-context': (await conflict('deleted')).context } });
+  await ada().ask('POST', `${path('deleted')}/undelete`);
+  for (const key of keys) assert.equal((await read(key)).json().count, 7, key);
+});
+
+test('CT-1 a retry is not cancelled in a bucket that people merge', TIMEOUT, async () => {
+  const key = '/v1/buckets/manual/keys/bolt';
+  await writeToAll(ada(), key, { headers: { 'content-type': 'application/json' }, body: '{"count":10}' });
+  const take = (member: RunningMember): Promise<Answer> =>
+    member.ask('PATCH', `${key}?fallback=true`, {
+      body: '{"add":{"count":-1}}',
+      headers: { 'idempotency-key': 'once' },
+    });
+  await apart(async (member) => assert.equal((await take(member)).status, 202));
+  await soon(async () => assert.equal((await ada().ask('GET', key)).status, 300));
+  const { context } = (await ada().ask('GET', key)).json();
+  await writeToAll(ada(), key, {
+    headers: { 'content-type': 'application/json', 'x-causal-context': context },
+    body: '{"count":9}',
+  });
+  assert.equal((await take(ada())).status, 200);
+  assert.equal((await ada().ask('GET', key)).text, '{"count":9}');
+});
+
 test('CT-6 the command line adds, and lists the movements after a move', TIMEOUT, async () => {
   await create('belt', '{"count":4}');
   const cli = (...words: readonly string[]) =>
@@ -111,7 +148,7 @@ test('CT-6 the command line adds, and lists the movements after a move', TIMEOUT
   assert.equal(cli('patch', 'stock', 'v-belt', '--add', 'count=+2.5').status, 0);
   assert.equal((await read('v-belt')).text, '{"count":5.5}');
   assert.match(cli('movements', 'stock', 'v-belt').stdout, /count +\+2\.5 .*\n.*count +-1 /);
-  assert.deepEqual((await ada().ask('GET', '/v1/buckets')).json().buckets, ['stock']);
+  assert.deepEqual((await ada().ask('GET', '/v1/buckets')).json().buckets, ['manual', 'stock']);
 });
 
 test('CT-5 a context does not grow with the number of changes', TIMEOUT, async () => {

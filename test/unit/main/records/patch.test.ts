@@ -42,6 +42,12 @@ test('TB-40 a field whose condition fails is skipped', async () => {
   assert.deepEqual([applied, api.values()], [['b'], ['{"a":1,"b":6}']]);
 });
 
+test('CT-4 a clashing edit continues the text that the user saw', async () => {
+  const fields = [{ field: 't', to: '"c"', ifOneOf: ['"a"'] }];
+  const seen = { text: '{"n":10,"t":"a"}', context: '' };
+  assert.equal((await patch(record('{"n":7,"t":"b"}'), { ...NAME, fields, seen })).text, '{"n":10,"t":"c"}');
+});
+
 test('TB-40 concurrent patches at one member all apply, also after a failure', async () => {
   const api = record('{}');
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
