@@ -161,6 +161,7 @@ async function bundle({ entries, folder, outDir, format, packages }: Bundle): Pr
       rolldownOptions: {
         input,
         external: [...EXTERNAL],
+        experimental: { attachDebugInfo: 'none' },
         // No subfolders, because chunks locate `dist/renderer` relative to themselves.
         output: {
           format,
