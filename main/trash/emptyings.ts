@@ -47,6 +47,8 @@ export class Emptyings {
   #pass: Promise<void> = Promise.resolve();
   #isQueued = false;
   #isFinishing = false;
+  /** A pass found markers ready while others were being finished. */
+  #isFinishDue = false;
   #retry: NodeJS.Timeout | undefined;
   #retryMs = RETRY_FIRST_MS;
   #isStopped = false;
@@ -159,6 +161,7 @@ export class Emptyings {
     for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
     const ready = this.#ready();
     // Deleting many parts takes long, and must not delay the markers that arrive meanwhile.
+    this.#isFinishDue = ready.length > 0 && this.#isFinishing;
     if (ready.length > 0 && !this.#isFinishing) void this.#finishInBackground(ready);
     return isConfirmed;
   }
@@ -207,14 +210,15 @@ export class Emptyings {
     this.#isFinishing = true;
     await this.#attempt(() => this.#finish(ready));
     this.#isFinishing = false;
-    // Other markers may have become ready meanwhile.
-    if (this.#ready().some(({ id }) => !ready.some((one) => one.id === id))) await this.#run();
+    if (this.#isFinishDue) await this.#run();
   }
 
   async #finish(ready: readonly Open[]): Promise<boolean> {
     const files = [...new Set(ready.flatMap(({ marker }) => marker.files))];
     // The return of an offline device starts a pass, so only other causes need the timer.
     if (files.length > 0 && !(await this.#init.free(files))) return this.#members().some(({ isOnline }) => !isOnline);
+    // A marker can arrive before its bucket's settings. A deletion would then only become its sibling.
+    await this.#records.setUp();
     for (const { id, marker } of ready) {
       await this.#emptied.add(id, marker);
       await this.#records.write(MARKER + id, undefined);

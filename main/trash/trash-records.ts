@@ -64,7 +64,7 @@ export class TrashRecords {
     this.#store = store;
   }
 
-  /** Call this before writing a marker. */
+  /** Call this before writing or deleting a marker. */
   async setUp(): Promise<void> {
     const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: SETTINGS, dryRun: false } as const;
     expect(await executeWithRetry(this.#engine, command), 'bucket-imported');

@@ -1,6 +1,7 @@
 /** Runs one member's emptyings on an in-memory bucket. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { Emptyings } from '../../../../main/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../../../main/trash/received-markers.ts';
@@ -11,11 +12,18 @@ const MARKER = { version: 1 as const, items: [], versions: [], files: ['film'], 
 
 async function setUp(t: TestContext) {
   const records = new Map<string, Uint8Array | undefined>();
-  const world = { hints: 0, unconfirmed: 0, isBenOnline: true, freed: [] as (readonly string[])[] };
+  const world = {
+    hints: 0,
+    unconfirmed: 0,
+    isBenOnline: true,
+    siblingDeletions: 0,
+    freed: [] as (readonly string[])[],
+  };
   let changed: (key: string) => void = () => undefined;
   let noticed: (notice: Notice) => void = () => undefined;
   const write = (key: string, value: Uint8Array | undefined): void => {
-    records.set(key, value);
+    if (value === undefined && world.siblingDeletions > 0) world.siblingDeletions -= 1;
+    else records.set(key, value);
     changed(key);
   };
   const outcomeOf = (command: Command): object => {
@@ -25,7 +33,7 @@ async function setUp(t: TestContext) {
     return { kind: kinds[command.kind] ?? 'bucket-imported' };
   };
   const engine = {
-    execute: (command: Command) => Promise.resolve(outcomeOf(command)),
+    execute: (command: Command) => setImmediate(outcomeOf(command)),
     onKeyChange: (_: string, handler: typeof changed) => ((changed = handler), () => undefined),
     onNotice: (handler: typeof noticed) => ((noticed = handler), () => undefined),
     members: () => [
@@ -85,5 +93,13 @@ test('TS-160 freeing is repeated when a device returns, and then the marker and 
   assert.deepEqual(emptyings.progress()?.waitingFor, [{ member: 'ben', name: 'ben' }]);
   world.isBenOnline = true;
   membersChanged();
+  await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
+});
+
+test('TS-160 a marker that outlives its first deletion is deleted again', async (t) => {
+  const { emptyings, world, write, live } = await setUp(t);
+  world.siblingDeletions = 1;
+  await emptyings.start(new Map([['e', MARKER]]));
+  write('heard/e/ben', Buffer.from('{}'));
   await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
 });
