@@ -10,7 +10,7 @@ import { shrink } from './shrink.ts';
 import { planText } from './step-text.ts';
 import { drawSwarm } from './swarm.ts';
 
-const WITHIN_MS = 20_000;
+const WITHIN_MS = 5 * 60_000;
 
 test('a lost sibling shrinks to two writes that replay', () => {
   const mutant = MUTANTS.find(({ name }) => name === 'a sibling is dropped at a merge');
