@@ -9,7 +9,7 @@
  * A file's parts precede its key, as keys of a separate bucket. Siblings that share a part list it once.
  */
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome } from '../../p2p/index.ts';
-import { decodeManifest } from '../formats/manifest.ts';
+import { manifestsIn } from '../formats/manifest.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -167,6 +167,6 @@ const NOWHERE = { needed: 1, acks: 0, durable: 0 };
 
 /** The keys of the parts of every file among the siblings. */
 function partsOf({ siblings }: ExportOutcome): ReadonlySet<string> {
-  const files = siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
+  const files = manifestsIn(siblings);
   return new Set(files.flatMap(({ parts }) => parts.map(({ key }) => key)));
 }

@@ -11,7 +11,7 @@
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
-import { decodeManifest, type Manifest } from '../formats/manifest.ts';
+import { type Manifest, manifestsIn } from '../formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../files/returning-files.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
@@ -338,7 +338,7 @@ class ImportRun {
 
 /** The file manifests among a line's values. */
 function filesIn(command: ImportCommand): readonly Manifest[] {
-  return valuesIn(command).flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
+  return manifestsIn(valuesIn(command));
 }
 
 /** A line's values, excluding deletions. */

@@ -16,10 +16,10 @@ import type { KeyName } from '../contract/index.ts';
 import { everyKey } from '../engine/every-key.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine, Log } from '../engine/engine.ts';
-import { fileFactsOf, isFileType } from '../formats/manifest.ts';
+import { fileFactsOf, isFileType, manifestsIn } from '../formats/manifest.ts';
 import { ChunkedSweeper } from './chunked/chunked-sweeper.ts';
 import { EqualSweeper } from './equal/equal-sweeper.ts';
-import { HOUR_MS, manifestsIn, type SweeperInit } from './key-versions.ts';
+import { HOUR_MS, type SweeperInit } from './key-versions.ts';
 import type { Sweeper } from './layout.ts';
 import type { Parts } from './parts.ts';
 

@@ -3,7 +3,7 @@ import type { KeyName } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
-import { decodeManifest, type Manifest } from '../formats/manifest.ts';
+import { type Manifest, manifestsIn } from '../formats/manifest.ts';
 
 export interface SweeperInit {
   readonly engine: Pick<Engine, 'execute' | 'members'>;
@@ -55,12 +55,6 @@ export async function versionsUnder(
     isWhole,
   } = isForgotten ? { ...past, versions: [], isWhole: true } : expect(past, 'history');
   return { manifests: manifestsIn([...siblings, ...versions]), silent, isWhole };
-}
-
-export function manifestsIn(
-  versions: readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[],
-): readonly Manifest[] {
-  return versions.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
 }
 
 /** Returns the members that are offline and may still write. */

@@ -11,8 +11,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { KeyName, Phrase } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
-import { type Manifest, partNameOf, type StoredPart } from '../formats/manifest.ts';
-import { manifestsIn } from './key-versions.ts';
+import { type Manifest, partNameOf, type StoredPart, manifestsIn } from '../formats/manifest.ts';
 import type { LocalParts } from './local/local-copies.ts';
 import { Semaphore } from './semaphore.ts';
 import { eachLimit } from '../shared/each-limit.ts';
@@ -137,6 +136,15 @@ export class Parts {
       owners: primaries.length,
       holders: current.map(({ member }) => member),
     };
+  }
+
+  /** Whether each of these parts is on a majority of its owners. */
+  async haveCopies(parts: readonly StoredPart[]): Promise<boolean> {
+    for (const { key } of parts) {
+      const { needed, holders } = await this.copiesOf(key);
+      if (holders.length < needed) return false;
+    }
+    return true;
   }
 
   /**

@@ -14,14 +14,20 @@ import { PARTS_BUCKET, type MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
-import { decodeManifest, encodeManifest, type Manifest, partNameOf, storedTypeOf } from '../formats/manifest.ts';
+import {
+  decodeManifest,
+  encodeManifest,
+  type Manifest,
+  partNameOf,
+  storedTypeOf,
+  manifestsIn,
+} from '../formats/manifest.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { t } from '../shared/messages/errors.ts';
 import { nameList } from '../shared/phrases.ts';
 import { ImportedChunks } from './chunked/imported-chunks.ts';
 import { Claims } from './equal/claims.ts';
 import { newId, startOfIds } from './file-ids.ts';
-import { manifestsIn } from './key-versions.ts';
 import { Parts, type PartsEngine } from './parts.ts';
 import type { UnreplicatedFiles } from './unreplicated-files.ts';
 

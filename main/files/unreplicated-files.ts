@@ -13,7 +13,7 @@ const LOOK_MS = 30_000;
 
 export interface ScarceInit {
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly parts: Pick<Parts, 'known' | 'copiesOf'>;
+  readonly parts: Pick<Parts, 'known' | 'haveCopies'>;
   readonly log: Log;
 }
 
@@ -72,12 +72,9 @@ export class UnreplicatedFiles {
   }
 
   async #isScarce(id: string): Promise<boolean> {
-    for (const format of [1, 2] as const) {
-      for (const { key } of (await this.#init.parts.known(id, format)).parts) {
-        const { needed, holders } = await this.#init.parts.copiesOf(key);
-        if (holders.length < needed) return true;
-      }
-    }
+    const { parts } = this.#init;
+    for (const format of [1, 2] as const)
+      if (!(await parts.haveCopies((await parts.known(id, format)).parts))) return true;
     return false;
   }
 

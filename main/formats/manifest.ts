@@ -211,3 +211,10 @@ export function manifestOf({ value, encoding, contentType }: Sibling): Manifest 
     ? undefined
     : decodeManifest(Buffer.from(value, 'base64'), contentType);
 }
+
+/** Decodes the manifests among some versions, and skips all other values. */
+export function manifestsIn(
+  versions: readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[],
+): readonly Manifest[] {
+  return versions.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
+}

@@ -13,6 +13,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Manifest, type Part, partNameOf, type StoredPart } from '../../formats/manifest.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { hasCode } from '../../shared/reads.ts';
 import { newId } from '../file-ids.ts';
 import { HOUR_MS, versionsUnder } from '../key-versions.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
@@ -154,7 +155,7 @@ export class ChunkedLayout implements Layout {
       try {
         return (await versionsUnder(this.#engine, name, r)).manifests.filter(({ format }) => format === 2);
       } catch (error) {
-        if (!(error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE')) throw error;
+        if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
       }
     }
     return [];
@@ -220,16 +221,8 @@ export class ChunkedLayout implements Layout {
     const named = new Set(parts.map(({ key }) => key));
     const others = asUploaded((await this.#parts.known(id, 2)).parts).stored.filter(({ key }) => !named.has(key));
     for (const { key, name } of verified)
-      if (await this.#haveCopies(others.filter((part) => generationOf(part) === name)))
+      if (await this.#parts.haveCopies(others.filter((part) => generationOf(part) === name)))
         await this.#parts.note(key, undefined);
-  }
-
-  async #haveCopies(parts: readonly StoredPart[]): Promise<boolean> {
-    for (const { key } of parts) {
-      const { needed, holders } = await this.#parts.copiesOf(key);
-      if (holders.length < needed) return false;
-    }
-    return true;
   }
 }
 

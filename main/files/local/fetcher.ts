@@ -2,12 +2,11 @@
 import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Ownership } from '../../engine/engine.ts';
-import type { Manifest } from '../../formats/manifest.ts';
+import { type Manifest, manifestsIn } from '../../formats/manifest.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Parts } from '../parts.ts';
 import { partName } from './copy-folder.ts';
-import { manifestsIn } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import type { OwnStore } from './own-store.ts';
 import { type Obstacle, OBSTACLES, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import type { CausalContext, IndexEntry, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { decodeManifest, HASH_BYTES, type Manifest } from '../../formats/manifest.ts';
+import { HASH_BYTES } from '../../formats/manifest.ts';
 
 export interface KeyCopy extends KeyName, Pick<ReadOutcome, 'context' | 'siblings'> {
   /** The clock hash, in hex, of a list row that this copy is at least as new as. */
@@ -94,10 +94,6 @@ export function headLength(start: Buffer): number {
 export function decodeHead(bytes: Buffer): KeyHead | undefined {
   const head = v.safeParse(HEAD, bytes.toString('utf8', LENGTH_BYTES, headLength(bytes)));
   return head.success ? head.output : undefined;
-}
-
-export function manifestsIn(siblings: readonly Pick<ReadSibling, 'value' | 'contentType'>[]): readonly Manifest[] {
-  return siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
 }
 
 /** Builds the row that a list shows. It has no clock hash. */

@@ -6,11 +6,11 @@ import { createHash } from 'node:crypto';
 import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Ownership } from '../../engine/engine.ts';
-import type { StoredPart } from '../../formats/manifest.ts';
+import { type StoredPart, manifestsIn } from '../../formats/manifest.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { Semaphore } from '../semaphore.ts';
 import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
-import { encodeKeyCopy, headOf, manifestsIn, type KeyCopy } from './key-copy.ts';
+import { encodeKeyCopy, headOf, type KeyCopy } from './key-copy.ts';
 import { Ledger } from './ledger.ts';
 import type { OwnStore } from './own-store.ts';
 
