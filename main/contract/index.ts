@@ -39,6 +39,7 @@ export type * from './search.ts';
 export type * from './sheet-report.ts';
 export type * from './status.ts';
 export type * from './summary.ts';
+export type * from './tables.ts';
 export type * from './team.ts';
 export type * from './trash.ts';
 export type * from './typing.ts';

@@ -1,0 +1,89 @@
+/** The declared columns and saved views of a folder. Records stay plain JSON: a kind never refuses or changes a value. */
+
+export type DeclaredKind =
+  | 'text'
+  | 'number'
+  | 'money'
+  | 'count'
+  | 'date'
+  | 'boolean'
+  | 'choice'
+  | 'choices'
+  | 'person'
+  | 'link'
+  | 'file'
+  | 'formula';
+
+export interface ColumnSpec {
+  /** The field's name in the records. It identifies the column and never changes. */
+  readonly field: string;
+  readonly label: string;
+  readonly kind: DeclaredKind;
+  /** The table omits the column. The record's form and exports include it. */
+  readonly hidden?: boolean;
+  /** Table, form and spreadsheets omit the column, even if records still have the field. */
+  readonly deleted?: boolean;
+  /** The number of decimals shown. Default: as stored, or as the currency has them. */
+  readonly decimals?: number;
+  /** `money`: an ISO 4217 code. */
+  readonly currency?: string;
+  /** `choice` and `choices`: the values on offer, in order. */
+  readonly choices?: readonly string[];
+  /** `link`: the bucket of the linked records. */
+  readonly folder?: string;
+  /** `formula`: the expression, without a leading `=`. */
+  readonly formula?: string;
+  /** `date`: reminds people of the day. */
+  readonly reminder?: Reminder;
+}
+
+export interface Reminder {
+  /** The field of a `person` column. Default: everybody is reminded. */
+  readonly person?: string;
+  /** Default: 0. */
+  readonly daysBefore?: number;
+  readonly repeat?: { readonly every: number; readonly unit: 'day' | 'week' | 'month' | 'year' };
+}
+
+export interface SavedView {
+  readonly id: string;
+  readonly name: string;
+  readonly layout: 'table' | 'board' | 'calendar';
+  /** The `choice` column of a board, or the `date` column of a calendar. */
+  readonly by?: string;
+  /** Words that each row contains. */
+  readonly search?: string;
+  readonly filters?: readonly ViewFilter[];
+  /** The field `''` is the record's title. */
+  readonly sort?: { readonly field: string; readonly descending: boolean };
+  /** The field by which a table groups its rows. */
+  readonly groupBy?: string;
+  /** The columns shown, in order. Default: all that are not hidden. */
+  readonly fields?: readonly string[];
+}
+
+/** Bounds are inclusive. */
+export type ViewFilter = { readonly field: string } & (
+  | { readonly kind: 'values'; readonly values: readonly string[] }
+  | { readonly kind: 'days'; readonly from: string; readonly to: string }
+  | { readonly kind: 'numbers'; readonly from: number | null; readonly to: number | null }
+);
+
+export interface TableSchema {
+  /** From left to right. */
+  readonly columns: readonly ColumnSpec[];
+  readonly views: readonly SavedView[];
+}
+
+/** A change of one column or view. In `set`, `null` removes a property, and the other properties stay. */
+export type SchemaChange =
+  /** Adds the column at the end if it is not declared. */
+  | { readonly column: string; readonly set: Settable<Omit<ColumnSpec, 'field'>> }
+  /** Moves the column to the right of another one. `null` is the left edge. */
+  | { readonly column: string; readonly after: string | null }
+  /** Removes the declaration. */
+  | { readonly column: string; readonly remove: true }
+  | { readonly view: string; readonly set: Settable<Omit<SavedView, 'id'>> }
+  | { readonly view: string; readonly remove: true };
+
+export type Settable<T> = { readonly [Name in keyof T]?: T[Name] | null };
