@@ -43,7 +43,7 @@ const LAYERS = {
     ['features/text', 'features/local'],
     ['features/copies', 'features/diagnostics', 'features/space'],
     ['features/files', 'features/outline', 'features/tags', 'features/templates'],
-    ['features/notes'],
+    ['features/notes', 'features/columns'],
     ['features/conflicts'],
     ['features/history'],
     ['features/editor'],

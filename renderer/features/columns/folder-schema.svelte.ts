@@ -1,0 +1,87 @@
+/** A folder's declared columns and saved views. It follows teammates' changes, and shows local ones before they are saved. */
+import type { Api, ColumnSpec, SchemaChange, TableSchema } from '../../../main/contract/index.ts';
+import { applyChanges } from '../../../main/shared/columns/changes.ts';
+import type { Unsubscribe } from '../../client/client.ts';
+import type { App } from '../../context/app.svelte.ts';
+
+export type SchemaPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
+  readonly client: Pick<Api, 'schema' | 'changeSchema'>;
+};
+
+export class FolderSchema {
+  readonly bucket: string;
+  /** Resolves when the first read has ended, even if it failed. */
+  readonly loaded: Promise<void>;
+  isLoaded = $state(false);
+
+  readonly #client: SchemaPorts['client'];
+  readonly #unsubscribes: readonly Unsubscribe[];
+  #stored = $state.raw<TableSchema>({ columns: [], views: [] });
+  /** Local changes that the member has not answered yet, oldest first. */
+  #pending = $state.raw<readonly { readonly changes: readonly SchemaChange[] }[]>([]);
+  /** Requests run in sequence, so that an older answer never replaces a newer one. */
+  #queue: Promise<unknown> = Promise.resolve();
+
+  readonly #shown = $derived(
+    this.#pending.reduce((schema, { changes }) => applyChanges(schema, changes).schema, this.#stored),
+  );
+  readonly columns = $derived(this.#shown.columns);
+  readonly views = $derived(this.#shown.views);
+
+  constructor(ports: SchemaPorts, bucket: string) {
+    this.bucket = bucket;
+    this.#client = ports.client;
+    this.#unsubscribes = [
+      ports.onEvent((event) => void (event.type === 'schema' && event.bucket === bucket && this.#read())),
+      ports.onReconnect(() => void this.#read()),
+    ];
+    this.loaded = this.#read();
+  }
+
+  column(field: string): ColumnSpec | undefined {
+    return this.columns.find((column) => column.field === field);
+  }
+
+  /**
+   * @returns The changes that undo these.
+   * @throws If the member refuses them. They are then no longer shown.
+   */
+  change(changes: readonly SchemaChange[]): Promise<readonly SchemaChange[]> {
+    const entry = { changes };
+    this.#pending = [...this.#pending, entry];
+    return this.#inTurn(async () => {
+      try {
+        const { undo, ...schema } = await this.#client.changeSchema({ bucket: this.bucket, changes });
+        this.#store(schema);
+        return undo;
+      } finally {
+        this.#pending = this.#pending.filter((other) => other !== entry);
+      }
+    });
+  }
+
+  close(): void {
+    for (const unsubscribe of this.#unsubscribes) unsubscribe();
+  }
+
+  #read(): Promise<void> {
+    return this.#inTurn(async () => {
+      // Records are readable without their columns, and the next event or connection reads them again.
+      const schema = await this.#client.schema({ bucket: this.bucket }).catch(() => undefined);
+      if (schema !== undefined) this.#store(schema);
+      this.isLoaded = true;
+    });
+  }
+
+  /** Keeps the present arrays if they are equal, because new columns make a table compute its formulas again. */
+  #store({ columns, views }: TableSchema): void {
+    const keep = <T>(now: T, next: T): T => (JSON.stringify(now) === JSON.stringify(next) ? now : next);
+    this.#stored = { columns: keep(this.#stored.columns, columns), views: keep(this.#stored.views, views) };
+  }
+
+  #inTurn<T>(request: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(request);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}
