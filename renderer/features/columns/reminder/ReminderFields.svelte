@@ -1,0 +1,170 @@
+<script lang="ts">
+  /** The reminder of a date column, as part of the column's dialog. */
+  import type { ColumnSpec, Reminder } from '../../../../main/contract/index.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    /** The folder's columns. Those of kind `person` are offered. */
+    columns: readonly ColumnSpec[];
+    reminder: Reminder | undefined;
+  }
+  let { columns, reminder = $bindable() }: Props = $props();
+
+  type Unit = NonNullable<Reminder['repeat']>['unit'];
+  const UNITS: readonly Unit[] = ['day', 'week', 'month', 'year'];
+  const DAYS_BEFORE_MAX = 365;
+  const EVERY_MAX = 999;
+
+  const id = $props.id();
+  const people = $derived(columns.filter(({ kind, deleted }) => kind === 'person' && deleted !== true));
+  /** Switching the reminder off and on again restores its settings. */
+  let switchedOff: Reminder = {};
+
+  function toggle(isOn: boolean): void {
+    if (!isOn) switchedOff = reminder ?? {};
+    reminder = isOn ? switchedOff : undefined;
+  }
+
+  /** Omits the properties that have their default. */
+  function change(changes: { readonly [Name in keyof Reminder]?: Reminder[Name] | undefined }): void {
+    const { person, daysBefore, repeat } = { ...reminder, ...changes };
+    reminder = {
+      ...(person !== undefined && person !== '' && { person }),
+      ...(daysBefore !== undefined && daysBefore > 0 && { daysBefore }),
+      ...(repeat !== undefined && { repeat }),
+    };
+  }
+
+  /** Passes on each valid number as it is typed. Leaving the field shows the last valid one. */
+  function wholeNumber(current: number, apply: (value: number) => void) {
+    return {
+      value: current,
+      oninput: ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+        if (currentTarget.value !== '' && currentTarget.validity.valid) apply(currentTarget.valueAsNumber);
+      },
+      onblur: ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+        currentTarget.value = String(current);
+      },
+    };
+  }
+</script>
+
+<div class="reminder" data-testid="reminder-fields">
+  <label class="tick">
+    <input type="checkbox" bind:checked={() => reminder !== undefined, toggle} data-testid="reminder-on" />
+    {t('remind')}
+  </label>
+  {#if reminder !== undefined}
+    {@const { person, daysBefore = 0, repeat } = reminder}
+    <div class="row">
+      <div class="field">
+        <label for="{id}-person">{t('who')}</label>
+        <select
+          id="{id}-person"
+          bind:value={
+            () => people.find(({ field }) => field === person)?.field ?? '', (field) => change({ person: field })
+          }
+          data-testid="reminder-person"
+        >
+          <option value="">{t('everybody')}</option>
+          {#each people as { field, label } (field)}<option value={field}>{t('personIn', { label })}</option>{/each}
+        </select>
+      </div>
+      <div class="field">
+        <label for="{id}-before">{t('daysBefore')}</label>
+        <input
+          id="{id}-before"
+          type="number"
+          min="0"
+          max={DAYS_BEFORE_MAX}
+          {...wholeNumber(daysBefore, (days) => change({ daysBefore: days }))}
+          data-testid="reminder-days-before"
+        />
+      </div>
+    </div>
+    {#if people.length === 0}<p>{t('noPersonColumn')}</p>{/if}
+    <label class="tick">
+      <input
+        type="checkbox"
+        bind:checked={
+          () => repeat !== undefined, (isOn) => change({ repeat: isOn ? { every: 1, unit: 'year' } : undefined })
+        }
+        data-testid="reminder-repeats"
+      />
+      {t('repeat')}
+    </label>
+    {#if repeat !== undefined}
+      <div class="row">
+        <div class="field">
+          <label for="{id}-every">{t('every')}</label>
+          <input
+            id="{id}-every"
+            type="number"
+            min="1"
+            max={EVERY_MAX}
+            {...wholeNumber(repeat.every, (every) => change({ repeat: { ...repeat, every } }))}
+            data-testid="reminder-every"
+          />
+        </div>
+        <div class="field">
+          <label for="{id}-unit">{t('unit')}</label>
+          <select
+            id="{id}-unit"
+            bind:value={() => repeat.unit, (unit) => change({ repeat: { ...repeat, unit } })}
+            data-testid="reminder-unit"
+          >
+            {#each UNITS as unit (unit)}<option value={unit}>{t(unit, { count: repeat.every })}</option>{/each}
+          </select>
+        </div>
+      </div>
+    {/if}
+    <p>{repeat === undefined ? t('singleHint') : t('repeatHint')}</p>
+  {/if}
+</div>
+
+<style>
+  .reminder {
+    display: grid;
+    gap: var(--space-2);
+    text-align: left;
+  }
+  .tick {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 1.5rem;
+    justify-self: start;
+  }
+  .tick input {
+    width: 1rem;
+    height: 1rem;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  .row {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(9rem, 100%), 1fr));
+    gap: var(--space-2) var(--space-3);
+  }
+  .field {
+    display: grid;
+    gap: var(--space-1);
+  }
+  label {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .field :is(input, select) {
+    width: 100%;
+    min-width: 0;
+    height: max(2.25rem, var(--control-height));
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+</style>
