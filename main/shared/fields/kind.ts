@@ -4,6 +4,7 @@
  *
  * `text` is a value as plain text: the content of a string, or the JSON source of any other value.
  */
+import type { ColumnSpec, DeclaredKind } from '../../contract/tables.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import type { Cell } from './cell.ts';
 import type { DayOrder } from './spellings.ts';
@@ -81,4 +82,39 @@ export interface CellNotation {
   /** `undefined` if no number in the column reveals the mark. */
   readonly decimalMark: DecimalMark | undefined;
   readonly dayOrder?: DayOrder;
+}
+
+/**
+ * A kind that a column can declare. Unlike a `Kind`, it follows from the column and not from the value.
+ * To add one, export it from a file in `kinds/` and list it in `column-types.ts`.
+ */
+export interface Declared<Value = unknown> {
+  readonly name: DeclaredKind;
+  readonly label: () => string;
+  /** Binds the kind to a column's settings. */
+  type(spec: ColumnSpec): ValueType<Value>;
+}
+
+/** The behaviour of a column's values. Except for `fits`, the functions get only filled values that fit. */
+export interface ValueType<Value> {
+  fits(value: unknown): value is Value;
+  /** The reason why a value does not fit, such as "Not a number". */
+  misfit(): string;
+  /** It runs for every cell of a table, so it must be fast. */
+  format(value: Value): string;
+  /** Turns trimmed input into JSON. Returns `undefined` if the input is ambiguous or not of this kind. */
+  parse(input: string, notation: Notation): string | undefined;
+  /** Input that `parse` reads as the same value. Default: `format`. */
+  toInput?(value: Value, notation: Notation): string;
+  /** Default: `format`. */
+  sortKey?(value: Value): number | string;
+  /** The entries under which a `values` filter lists the value. Default: `format`. */
+  filterValues?(value: Value): readonly string[];
+  /** Default: `format`. */
+  toCell?(value: Value): Cell;
+  readonly filter: Kind['filter'];
+  /** `picker` chooses from a list or from files, and `none` is read-only. */
+  readonly control: 'line' | 'calendar' | 'switch' | 'picker' | 'none';
+  /** The JSON of this field in a new record. Default: `null`. */
+  readonly blank?: string;
 }

@@ -1,4 +1,4 @@
-import type { ColumnKind } from '../kind.ts';
+import type { ColumnKind, Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 import { booleanOf } from '../spellings.ts';
 
@@ -37,3 +37,19 @@ function oneOf(text: string, trueWords: readonly string[], falseWords: readonly 
   if (trueWords.includes(word)) return 'true';
   return falseWords.includes(word) ? 'false' : undefined;
 }
+
+export const declaredBoolean: Declared<boolean> = {
+  name: 'boolean',
+  label: booleanKind.label,
+  type: () => ({
+    fits: (value) => typeof value === 'boolean',
+    misfit: () => t('notBoolean'),
+    format: (value) => t(value ? 'yes' : 'no'),
+    parse: (input) => booleanOf(input)?.toString() ?? booleanKind.parse(input),
+    sortKey: Number,
+    toCell: (value) => value,
+    filter: 'values',
+    control: 'switch',
+    blank: 'false',
+  }),
+};

@@ -1,8 +1,8 @@
 /** A date is a string in ISO 8601, `2026-11-20`, so the order of day and month never has to be guessed. */
 import { CalendarDate, type Cell } from '../cell.ts';
-import type { CellNotation, ColumnKind, Notation } from '../kind.ts';
+import type { CellNotation, ColumnKind, Declared, Notation } from '../kind.ts';
 import { t } from '../messages.ts';
-import { dateOf, YEAR_LAST } from '../spellings.ts';
+import { dateOf, withFullYear, YEAR_LAST } from '../spellings.ts';
 
 const ISO_DAY = /^\d{4}-\d{2}-\d{2}$/;
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
@@ -70,4 +70,29 @@ function iso(year: string, month: string, day: string): string {
 function fromCell(cell: Cell, text: string, { dayOrder }: CellNotation): string | undefined {
   const date = cell instanceof CalendarDate ? cell.iso : dateOf(text, dayOrder);
   return date === 'either' ? undefined : date;
+}
+
+export const declaredDate: Declared<string> = {
+  name: 'date',
+  label: dateKind.label,
+  type: () => ({
+    fits: (value): value is string => dateKind.recognizes(value),
+    misfit: () => t('notDate'),
+    format: formatDay,
+    parse: parseDay,
+    toInput: (day) => day,
+    sortKey: (day) => Number(day.replaceAll('-', '')),
+    toCell: (day) => new CalendarDate(day),
+    filter: 'days',
+    control: 'calendar',
+  }),
+};
+
+/** The notation decides only if day and month could be swapped. */
+function parseDay(input: string, { isMonthFirst }: Notation): string | undefined {
+  const text = withFullYear(input);
+  const found = dateOf(text);
+  const day = found === 'either' ? dateOf(text, isMonthFirst ? 'month-first' : 'day-first') : found;
+  // Spreadsheets read the year 35 as 1935, but a due date means 2035.
+  return day === undefined || (text !== input && day < '2000') ? undefined : JSON.stringify(day);
 }

@@ -1,7 +1,9 @@
 /** A number keeps its JSON spelling, such as `1.50` or `2e3`. */
+import type { ColumnSpec } from '../../../contract/tables.ts';
 import { amountOf, numberOf, readAmount } from '../../merge/amounts.ts';
-import type { ColumnKind } from '../kind.ts';
+import type { ColumnKind, Declared, Notation, ValueType } from '../kind.ts';
 import { t } from '../messages.ts';
+import { systemNotation } from '../notation.ts';
 
 const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const PLAIN_DECIMAL = /^-?\d+(?:\.\d+)?$/;
@@ -40,3 +42,71 @@ export const numberKind: ColumnKind<'number'> = {
     typeof cell === 'number' || (!isTyped && numberOf(text, decimalMark) !== undefined),
   fromCell: (cell, text, { decimalMark }) => (typeof cell === 'number' ? cell : amountOf(text, decimalMark)),
 };
+
+export const declaredNumber: Declared<number> = { name: 'number', label: numberKind.label, type: numberType };
+
+/** A number that the table changes by additions, which all count if they are made apart. */
+export const declaredCount: Declared<number> = {
+  name: 'count',
+  label: () => t('kindCount'),
+  type: (spec) => ({ ...numberType(spec), blank: '0' }),
+};
+
+export function numberType(spec: ColumnSpec): ValueType<number> {
+  return {
+    fits: (value): value is number => typeof value === 'number',
+    misfit: () => t('notNumber'),
+    format: numberFormat({ decimals: spec.decimals }),
+    parse: parseNumber,
+    toInput: (value, { decimalMark }) => String(value).replace('.', decimalMark),
+    sortKey: (value) => value,
+    toCell: (value) => value,
+    filter: 'numbers',
+    control: 'line',
+  };
+}
+
+/** The most decimals that `Intl` shows in every engine. */
+const DECIMALS_MAX = 20;
+export const CURRENCY_CODE = /^[A-Z]{3}$/;
+const formats = new Map<string, Intl.NumberFormat>();
+
+/** Formats in the system's locale. Without settings, the digits are not grouped, because the number may be a year. */
+export function numberFormat({
+  decimals,
+  currency = '',
+}: {
+  readonly decimals?: number | undefined;
+  readonly currency?: string | undefined;
+}): (value: number) => string {
+  const isMoney = CURRENCY_CODE.test(currency);
+  if (decimals === undefined && !isMoney) return (value) => String(value).replace('.', systemNotation().decimalMark);
+  const digits = decimals === undefined ? undefined : Math.max(0, Math.min(DECIMALS_MAX, decimals));
+  const id = `${digits}${currency}`;
+  const format =
+    formats.get(id) ??
+    new Intl.NumberFormat(undefined, {
+      ...(isMoney && { style: 'currency', currency }),
+      minimumFractionDigits: digits,
+      maximumFractionDigits: digits,
+      signDisplay: 'negative',
+    });
+  formats.set(id, format);
+  return (value) => format.format(value);
+}
+
+/** Any unit but the percent sign. Storing only the number would lose it. */
+const UNIT = /[€$£¥]|[A-Z]{3}/;
+
+/** The notation decides only if the text has two readings, as `1.500` has. Trailing zeros are kept. */
+export function parseNumber(input: string, { decimalMark }: Notation): string | undefined {
+  if (UNIT.test(input)) return undefined;
+  const local = readAmount(input, decimalMark);
+  const json = local === undefined || decimalMark === '.' ? input : input.replace(',', '.');
+  if (JSON_NUMBER.test(json) && (local === undefined || local.value === Number(json)))
+    return Number.isFinite(Number(json)) ? json : undefined;
+  const amount = local ?? readAmount(input, decimalMark === '.' ? ',' : '.');
+  if (amount?.isExact !== true) return undefined;
+  const padded = amount.value.toFixed(Math.min(DECIMALS_MAX, amount.decimals));
+  return Number(padded) === amount.value ? padded : String(amount.value);
+}

@@ -1,5 +1,5 @@
 import { cellToText } from '../cell.ts';
-import type { ColumnKind } from '../kind.ts';
+import type { ColumnKind, Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 import { fitsField } from '../text-field.ts';
 
@@ -19,4 +19,19 @@ export const textKind: ColumnKind<'text'> = {
   control: 'textarea',
   matchesCell: () => true,
   fromCell: cellToText,
+};
+
+/** A number or a boolean fits too, so that a column of any simple kind can become text. */
+export const declaredText: Declared<string | number | boolean> = {
+  name: 'text',
+  label: textKind.label,
+  type: () => ({
+    fits: (value) => typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean',
+    misfit: () => t('notText'),
+    format: String,
+    parse: (input) => JSON.stringify(input),
+    filter: 'values',
+    control: 'line',
+    blank: '""',
+  }),
 };

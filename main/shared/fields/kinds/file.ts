@@ -1,0 +1,24 @@
+/** A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field. */
+import { linksIn, type FieldLink } from '../../links/field-links.ts';
+import type { Declared } from '../kind.ts';
+import { t } from '../messages.ts';
+
+export const declaredFile: Declared<string> = {
+  name: 'file',
+  label: () => t('kindFile'),
+  type: () => ({
+    fits: (value): value is string => typeof value === 'string' && linksIn(value).length > 0,
+    misfit: () => t('notFile'),
+    format: (text) => linksIn(text).map(fileNameOf).join(', '),
+    parse: (input) => (linksIn(input).length > 0 ? JSON.stringify(input) : undefined),
+    toInput: (text) => text,
+    // The target must survive an export and an import.
+    toCell: (text) => text,
+    filter: 'values',
+    control: 'picker',
+  }),
+};
+
+export function fileNameOf({ words, target }: FieldLink): string {
+  return words === '' ? target.slice(target.lastIndexOf('/') + 1) : words;
+}

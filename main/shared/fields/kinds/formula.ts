@@ -1,0 +1,41 @@
+/** A formula stores nothing. Callers pass its result, whose kind follows from the value. */
+import { CalendarDate } from '../cell.ts';
+import type { Declared } from '../kind.ts';
+import { t } from '../messages.ts';
+import { dateKind } from './date.ts';
+import { numberFormat } from './number.ts';
+
+/** An error is represented by its short name, such as `#DIV/0!`. */
+type Result = number | string | boolean | { readonly short: string };
+
+export const declaredFormula: Declared<Result> = {
+  name: 'formula',
+  label: () => t('kindFormula'),
+  type(spec) {
+    const formatNumber = numberFormat(spec);
+    const format = (result: Result): string => {
+      if (typeof result === 'number') return formatNumber(result);
+      if (typeof result === 'boolean') return t(result ? 'yes' : 'no');
+      if (typeof result === 'object') return result.short;
+      return dateKind.recognizes(result) ? dateKind.format(result) : result;
+    };
+    return {
+      fits: (value): value is Result => typeof value !== 'object' || (value !== null && 'short' in value),
+      misfit: () => t('valueInvalid'),
+      format,
+      parse: () => undefined,
+      toInput(result, { decimalMark }) {
+        if (typeof result === 'number') return String(result).replace('.', decimalMark);
+        return typeof result === 'string' ? result : format(result);
+      },
+      sortKey: (result) =>
+        typeof result === 'object' ? result.short : typeof result === 'string' ? result : Number(result),
+      toCell(result) {
+        if (typeof result === 'object') return result.short;
+        return typeof result === 'string' && dateKind.recognizes(result) ? new CalendarDate(result) : result;
+      },
+      filter: spec.decimals === undefined && spec.currency === undefined ? 'values' : 'numbers',
+      control: 'none',
+    };
+  },
+};

@@ -1,0 +1,39 @@
+/** An amount is a JSON number. Its currency belongs to the column. */
+import type { Declared } from '../kind.ts';
+import { t } from '../messages.ts';
+import { CURRENCY_CODE, numberFormat, numberType, parseNumber } from './number.ts';
+
+const DEFAULT_DECIMALS = 2;
+
+export const declaredMoney: Declared<number> = {
+  name: 'money',
+  label: () => t('kindMoney'),
+  type(spec) {
+    const currency = CURRENCY_CODE.test(spec.currency ?? '') ? spec.currency : undefined;
+    let signs: readonly string[] | undefined;
+    return {
+      ...numberType(spec),
+      misfit: () => (currency === undefined ? t('notAmount') : t('notAmountIn', { currency })),
+      format: numberFormat({
+        currency,
+        decimals: spec.decimals ?? (currency === undefined ? DEFAULT_DECIMALS : undefined),
+      }),
+      // The sign of another currency stays in the input, so `parseNumber` refuses it.
+      parse(input, notation) {
+        signs ??= currency === undefined ? [] : signsOf(currency);
+        const sign = signs.find((one) => input.includes(one)) ?? '';
+        return input.includes('%') ? undefined : parseNumber(input.replace(sign, '').trim(), notation);
+      },
+    };
+  },
+};
+
+/** The spellings of a currency, longest first: `USD`, `US$`, `$`. */
+function signsOf(currency: string): readonly string[] {
+  const symbols = (['symbol', 'narrowSymbol'] as const).flatMap((currencyDisplay) =>
+    new Intl.NumberFormat(undefined, { style: 'currency', currency, currencyDisplay })
+      .formatToParts(1)
+      .flatMap(({ type, value }) => (type === 'currency' ? [value] : [])),
+  );
+  return [currency, currency.toLowerCase(), ...symbols].toSorted((a, b) => b.length - a.length);
+}
