@@ -23,6 +23,8 @@ const NODE_TARGET = 'node20.18';
 const MANIFEST = JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as Manifest;
 const EXTERNAL: readonly string[] = ['electron', ...Object.keys(MANIFEST.dependencies)];
 
+const KEPT_NAMES = { function: true, class: true };
+
 interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -165,7 +167,13 @@ async function bundle({ entries, folder, outDir, format, packages }: Bundle): Pr
         // No subfolders, because chunks locate `dist/renderer` relative to themselves.
         output: {
           format,
-          comments: { jsdoc: false },
+          comments: { jsdoc: false, annotation: false },
+          // Function names and line breaks stay, so that the stack traces in a log can be read.
+          minify: {
+            compress: { keepNames: KEPT_NAMES },
+            mangle: { keepNames: KEPT_NAMES },
+            codegen: { removeWhitespace: false },
+          },
           entryFileNames: `[name].${ending}`,
           chunkFileNames: `[name]-[hash].${ending}`,
         },
