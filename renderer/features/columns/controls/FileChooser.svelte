@@ -1,0 +1,70 @@
+<script lang="ts">
+  /** Takes a chosen, dropped or pasted file and stores it beside the record. */
+  import { Paperclip } from '@lucide/svelte';
+  import type { KeyName } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { notify } from '../../../ui/notices.ts';
+  import { getUploads } from '../../files/uploads.svelte.ts';
+  import { attachOne } from './attach-one.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    record: KeyName;
+    /** Returns false if the picker has been closed. */
+    onStored: (written: string) => boolean;
+  }
+  let { record, onStored }: Props = $props();
+
+  const ports = { client: getApp().client, uploads: getUploads(), notify };
+  let input = $state<HTMLInputElement>();
+  let sending = $state<string>();
+
+  async function take(event: Event, list: FileList | null | undefined): Promise<void> {
+    const files = [...(list ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    if (sending !== undefined) return;
+    sending = files[0]?.name;
+    await attachOne(ports, record, files, onStored);
+    sending = undefined;
+    if (input) input.value = '';
+  }
+</script>
+
+<!-- The button is the keyboard's way to add a file. -->
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  data-testid="picker-drop"
+  ondragover={(event) => event.preventDefault()}
+  ondrop={(event) => void take(event, event.dataTransfer?.files)}
+  onpaste={(event) => void take(event, event.clipboardData?.files)}
+>
+  <Button
+    data-testid="picker-file"
+    onclick={() => input?.click()}
+    {@attach (button) => button.focus({ preventScroll: true })}
+  >
+    <Paperclip aria-hidden="true" />{t('chooseFile')}
+  </Button>
+  <p role="status">{sending === undefined ? t('dropFile') : t('attaching', { name: visible(sending) })}</p>
+  <input bind:this={input} type="file" hidden onchange={(event) => void take(event, event.currentTarget.files)} />
+</div>
+
+<style>
+  div {
+    display: grid;
+    justify-items: center;
+    gap: var(--space-2);
+    padding: var(--space-4) var(--space-2);
+    border: 1px dashed var(--line-strong);
+    border-radius: var(--radius-m);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,183 @@
+<script lang="ts">
+  /**
+   * The editor of a choice, several choices, a person, a link or a file, in a popover below `anchor`. It calls `onPick`
+   * at most once, and then always `onClose`. The caller restores the focus.
+   */
+  import { Popover } from 'bits-ui';
+  import { onDestroy, untrack } from 'svelte';
+  import { SvelteMap } from 'svelte/reactivity';
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { compareNames } from '../../../ui/name-order.ts';
+  import { notify } from '../../../ui/notices.ts';
+  import type { FolderSchema } from '../folder-schema.svelte.ts';
+  import type { LinkedRecords } from '../linked-records.svelte.ts';
+  import Chips from './Chips.svelte';
+  import FileChooser from './FileChooser.svelte';
+  import { t } from './messages.ts';
+  import OptionList from './OptionList.svelte';
+  import { entriesOf, optionsAmong, peopleAmong, withTicks, type Option } from './options.ts';
+  import RecordOptions from './RecordOptions.svelte';
+
+  interface Props {
+    spec: ColumnSpec;
+    bucket: string;
+    key: string;
+    value: unknown;
+    anchor: HTMLElement;
+    /** The text that the filter starts with. */
+    typed?: string | undefined;
+    schema: FolderSchema;
+    links: LinkedRecords;
+    /** Receives the JSON to store, or `undefined` to clear the value. */
+    onPick: (written: string | undefined) => void;
+    onClose: () => void;
+  }
+  let { spec, bucket, key, value, anchor, typed = '', schema, links, onPick, onClose }: Props = $props();
+
+  const app = getApp();
+  let text = $state(untrack(() => typed));
+  let isEnded = false;
+  onDestroy(() => (isEnded = true));
+
+  const column = $derived(schema.column(spec.field) ?? spec);
+  const isMultiple = $derived(spec.kind === 'choices');
+  const ticks = new SvelteMap<string, boolean>();
+  const chosen = $derived(withTicks(value, ticks));
+  const self = $derived(app.self?.person ?? null);
+  const options = $derived.by(() => {
+    const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
+    if (spec.kind !== 'person') return optionsAmong([...(column.choices ?? []), ...stored], text);
+    const people = app.members.flatMap(({ person, removed }) => (person === null || removed !== null ? [] : [person]));
+    return peopleAmong([...people, ...stored].toSorted(compareNames), { name: self, me: t('me') }, text);
+  });
+
+  /** @returns false if the picker has already ended. */
+  function end(picked?: { readonly written: string | undefined }): boolean {
+    if (isEnded) return false;
+    isEnded = true;
+    const close = onClose;
+    if (picked !== undefined) onPick(picked.written);
+    close();
+    return true;
+  }
+
+  /** Every way out keeps the ticks, as in any list of checkboxes. */
+  function finish(): void {
+    const isChanged = JSON.stringify(chosen) !== JSON.stringify(entriesOf(value));
+    end(isChanged ? { written: chosen.length === 0 ? undefined : JSON.stringify(chosen) } : undefined);
+  }
+
+  function choose({ value: choice, isNew }: Option): void {
+    if (isNew && spec.kind !== 'person')
+      schema.change([{ column: spec.field, set: { choices: [...(column.choices ?? []), choice] } }]).catch(report);
+    if (!isMultiple) return void end(choice === value ? undefined : { written: JSON.stringify(choice) });
+    ticks.set(choice, !chosen.includes(choice));
+    text = '';
+  }
+
+  function link(folder: string, record: string): void {
+    links.idOf(folder, record).then((id) => end(id === value ? undefined : { written: JSON.stringify(id) }), report);
+  }
+
+  function report(error: unknown): void {
+    notify('error', messageOf(error));
+  }
+</script>
+
+<Popover.Root bind:open={() => true, (next) => !next && finish()}>
+  <Popover.Portal>
+    <Popover.Content
+      class="popover value-picker"
+      role="dialog"
+      aria-label={visible(spec.label)}
+      customAnchor={anchor}
+      align="start"
+      sideOffset={4}
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="value-picker"
+      onOpenAutoFocus={(event) => event.preventDefault()}
+      onCloseAutoFocus={(event) => event.preventDefault()}
+    >
+      {#if spec.kind === 'file'}
+        <FileChooser record={{ bucket, key }} onStored={(written) => end({ written })} />
+      {:else if spec.kind === 'link'}
+        {@const { folder } = spec}
+        {@const linked = typeof value === 'string' ? links.get(value) : null}
+        {#if folder === undefined}
+          <p>{t('noFolder')}</p>
+        {:else}
+          <RecordOptions
+            {folder}
+            bind:text
+            linked={linked?.bucket === folder ? linked.key : undefined}
+            onChoose={(record) => link(folder, record)}
+            onDone={finish}
+          />
+        {/if}
+      {:else}
+        <OptionList
+          label={t(spec.kind === 'person' ? 'findPerson' : 'findChoice')}
+          bind:text
+          {options}
+          {isMultiple}
+          hint={options.length > 0 ? undefined : t(spec.kind === 'person' ? 'noPeople' : 'noChoices')}
+          isChosen={(option) => chosen.includes(option)}
+          onChoose={choose}
+          onDone={finish}
+        >
+          {#snippet option(one)}
+            {#if one.isNew}
+              {t(spec.kind === 'person' ? 'useName' : 'addChoice', { text: visible(one.value) })}
+            {:else}
+              <Chips spec={column} value={one.value} />
+              {#if spec.kind === 'person' && one.value === self}<span class="me">{t('me')}</span>{/if}
+            {/if}
+          {/snippet}
+        </OptionList>
+      {/if}
+      {#if chosen.length > 0 || isMultiple}
+        <footer>
+          {#if chosen.length > 0}
+            <Button variant="ghost" data-testid="picker-clear" onclick={() => end({ written: undefined })}>
+              {t('clear')}
+            </Button>
+          {/if}
+          {#if isMultiple}<Button data-testid="picker-done" onclick={finish}>{t('done')}</Button>{/if}
+        </footer>
+      {/if}
+    </Popover.Content>
+  </Popover.Portal>
+</Popover.Root>
+
+<style>
+  :global(.popover.value-picker) {
+    display: flex;
+    flex-direction: column;
+    width: min(19rem, calc(100vw - 1.5rem));
+    max-height: min(24rem, var(--bits-popover-content-available-height, 24rem));
+    padding: var(--space-2);
+  }
+  p {
+    padding: var(--space-2);
+  }
+  p,
+  .me {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .me {
+    margin-left: var(--space-1);
+    vertical-align: middle;
+  }
+  footer {
+    display: flex;
+    justify-content: end;
+    gap: var(--space-2);
+    margin-top: var(--space-2);
+  }
+</style>

@@ -1,0 +1,25 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  columnControls: {
+    findChoice: 'Option suchen oder hinzufügen',
+    findPerson: 'Person suchen',
+    findRecord: 'Eintrag in { $folder } suchen',
+    addChoice: '„{ $text }“ als Option hinzufügen',
+    useName: 'Den Namen „{ $text }“ verwenden',
+    me: 'ich',
+    clear: 'Leeren',
+    done: 'Fertig',
+    noChoices: 'Tippen fügt die erste Option hinzu.',
+    noPeople: 'Im Team hat noch niemand einen Namen angegeben. Ein Name lässt sich eintippen.',
+    noRecords: 'Kein Eintrag gefunden.',
+    noFolder: 'Diese Spalte hat keinen verknüpften Ordner. Er lässt sich im Spaltenkopf wählen.',
+    moreRecords: 'Ein Teil des Titels findet weitere.',
+    searching: 'Suche läuft …',
+    chooseFile: 'Datei wählen …',
+    dropFile: 'Oder eine Datei hier ablegen oder einfügen.',
+    oneFile: 'In dieses Feld passt eine Datei, dies sind { $count }.',
+    attaching: '{ $name } wird hinzugefügt …',
+  },
+} satisfies Translation<typeof t>;

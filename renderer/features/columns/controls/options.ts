@@ -1,0 +1,76 @@
+/** Builds the options that a picker offers for the typed text. */
+import type { Api } from '../../../../main/contract/index.ts';
+import { languageOf } from '../../../../main/shared/content-type.ts';
+import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
+import { toSearchQuery } from '../../../../main/shared/search-query.ts';
+
+export interface Option {
+  /** A choice, a person's name, or a record's key. */
+  readonly value: string;
+  /** The typed text, which is not on offer yet. */
+  readonly isNew?: true;
+}
+
+export const RECORDS_MAX = 30;
+
+/**
+ * The values that contain the typed text, ignoring case and accents: exact matches first, then prefixes. The typed text
+ * itself comes last, unless a value differs from it only in case.
+ */
+export function optionsAmong(values: readonly string[], typed: string): readonly Option[] {
+  const text = withoutControls(typed, ' ').trim().normalize('NFC');
+  const all = [...new Set(values)];
+  if (text === '') return all.map((value) => ({ value }));
+  const wanted = folded(text);
+  const isSame = (value: string): boolean => value.toLowerCase() === text.toLowerCase();
+  const rank = (value: string): number =>
+    value === text ? 0 : isSame(value) ? 1 : folded(value).startsWith(wanted) ? 2 : 3;
+  const found = all.filter((value) => folded(value).includes(wanted)).toSorted((a, b) => rank(a) - rank(b));
+  return [...found.map((value) => ({ value })), ...(found.some(isSame) ? [] : [{ value: text, isNew: true } as const])];
+}
+
+/** The user comes first. Typing `me`, the word for oneself in the window's language, finds the user too. */
+export function peopleAmong(
+  people: readonly string[],
+  self: { readonly name: string | null; readonly me: string },
+  typed: string,
+): readonly Option[] {
+  if (self.name === null) return optionsAmong(people, typed);
+  const options = optionsAmong([self.name, ...people], typed);
+  if (folded(typed.trim()) !== folded(self.me)) return options;
+  return [{ value: self.name }, ...options.filter(({ value, isNew }) => value !== self.name && isNew === undefined)];
+}
+
+/** Finds records by title, and then by their fields. The listing covers titles that the search index still lacks. */
+export async function recordsAmong(
+  client: Pick<Api, 'search' | 'keys'>,
+  bucket: string,
+  typed: string,
+): Promise<readonly Option[]> {
+  const text = toSearchQuery(typed.trim().normalize('NFC'));
+  const [{ keys }, found] = await Promise.all([
+    client.keys({ bucket, prefix: text, limit: RECORDS_MAX, here: true }),
+    /[\p{L}\p{N}]/u.test(text) ? client.search({ q: text, bucket, limit: RECORDS_MAX }).catch(() => null) : null,
+  ]);
+  const records = [...keys, ...(found?.hits ?? [])].filter(({ contentType }) => languageOf(contentType) === 'json');
+  return [...new Set(records.map(({ key }) => key))].slice(0, RECORDS_MAX).map((value) => ({ value }));
+}
+
+/** The entries of a stored value. A single value counts as a list of one. */
+export function entriesOf(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  return value === undefined || value === null || value === '' ? [] : [value];
+}
+
+/** Applies the user's ticks to the stored value, which a teammate may have changed since the picker opened. */
+export function withTicks(value: unknown, ticks: ReadonlyMap<string, boolean>): readonly unknown[] {
+  const kept = entriesOf(value).filter((entry) => typeof entry !== 'string' || ticks.get(entry) !== false);
+  return [...kept, ...[...ticks].flatMap(([choice, isOn]) => (isOn && !kept.includes(choice) ? [choice] : []))];
+}
+
+function folded(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replaceAll(/[\u0300-\u036f]/g, '')
+    .toLowerCase();
+}
