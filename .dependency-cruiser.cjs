@@ -24,7 +24,7 @@ const LAYERS = {
     ['formats'],
     ['engine'],
     ['device', 'moves'],
-    ['counts', 'files', 'search', 'team'],
+    ['columns', 'counts', 'files', 'search', 'team'],
     ['links', 'records'],
     ['history', 'trash'],
     ['backup', 'jobs', 'sheets', 'status'],

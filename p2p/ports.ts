@@ -58,10 +58,18 @@ export const MOVES_BUCKET = '.ringleaf-moves';
 export const TRASH_BUCKET = '.ringleaf-trash';
 /** The bucket that records who changed counts. */
 export const COUNTS_BUCKET = '.ringleaf-counts';
+/** The bucket that holds each folder's columns and views, under the folder's name. */
+export const COLUMNS_BUCKET = '.ringleaf-columns';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 
-const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([PARTS_BUCKET, MOVES_BUCKET, TRASH_BUCKET, COUNTS_BUCKET]);
+const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([
+  COLUMNS_BUCKET,
+  PARTS_BUCKET,
+  MOVES_BUCKET,
+  TRASH_BUCKET,
+  COUNTS_BUCKET,
+]);
 
 /** Lists and events omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {

@@ -1,5 +1,6 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
+import { COLUMN_CALLS } from '../columns/calls.ts';
 import type { CallName } from '../contract/index.ts';
 import { COUNT_CALLS } from '../counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
@@ -35,6 +36,7 @@ export type CallHost = BackupHost &
 const DECLARED = {
   ...RECORD_CALLS,
   ...COUNT_CALLS,
+  ...COLUMN_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
   ...JOB_CALLS,

@@ -1,4 +1,5 @@
 /** Runs the calls of all clients: validates the parameters, invokes the handler and records metrics. */
+import { COLUMNS_BUCKET } from '../../p2p/index.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
@@ -95,7 +96,9 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
     const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
     const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
+    const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
     return () => {
+      stopSchemas?.();
       stopLocal();
       stopEngine();
       stopTrash();

@@ -16,6 +16,7 @@ import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
 import type { StatusCalls } from './status.ts';
+import type { TableCalls } from './tables.ts';
 import type { TeamCalls } from './team.ts';
 import type { TrashCalls } from './trash.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
@@ -49,6 +50,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
   CountCalls &
+  TableCalls &
   HistoryCalls &
   TrashCalls &
   MoveCalls &
@@ -92,6 +94,8 @@ export type ApiEvent =
     >)
   /** The result of `edits` changed. `failed` names the keys whose save has just failed. */
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
+  /** The bucket's columns or views changed. */
+  | { readonly type: 'schema'; readonly bucket: string }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
   /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */

@@ -1,5 +1,21 @@
 /** The declared columns and saved views of a folder. Records stay plain JSON: a kind never refuses or changes a value. */
 
+export interface TableCalls {
+  /** Reads this device's copy. */
+  schema: (params: { readonly bucket: string }) => TableSchema;
+  /** Applies the changes in order, in one write. It does not wait for other devices. */
+  changeSchema: (params: {
+    readonly bucket: string;
+    readonly changes: readonly SchemaChange[];
+  }) => TableSchema & { readonly undo: SchemaChange[] };
+  /** This call and the next three use a quorum if they can reach one. */
+  columns: (params: { readonly bucket: string }) => Pick<TableSchema, 'columns'>;
+  views: (params: { readonly bucket: string }) => Pick<TableSchema, 'views'>;
+  /** Replaces the list. Only the differences are written, so concurrent changes of other properties survive. */
+  setColumns: (params: { readonly bucket: string } & Pick<TableSchema, 'columns'>) => Pick<TableSchema, 'columns'>;
+  setViews: (params: { readonly bucket: string } & Pick<TableSchema, 'views'>) => Pick<TableSchema, 'views'>;
+}
+
 export type DeclaredKind =
   | 'text'
   | 'number'
@@ -78,12 +94,18 @@ export interface TableSchema {
 /** A change of one column or view. In `set`, `null` removes a property, and the other properties stay. */
 export type SchemaChange =
   /** Adds the column at the end if it is not declared. */
-  | { readonly column: string; readonly set: Settable<Omit<ColumnSpec, 'field'>> }
+  | {
+      readonly column: string;
+      readonly set: Settable<Omit<ColumnSpec, 'field'>>;
+      /** The choices on which `set.choices` is based. Choices that others have added or removed since then stay so. */
+      readonly seenChoices?: readonly string[];
+    }
   /** Moves the column to the right of another one. `null` is the left edge. */
   | { readonly column: string; readonly after: string | null }
   /** Removes the declaration. */
   | { readonly column: string; readonly remove: true }
   | { readonly view: string; readonly set: Settable<Omit<SavedView, 'id'>> }
+  | { readonly view: string; readonly after: string | null }
   | { readonly view: string; readonly remove: true };
 
 export type Settable<T> = { readonly [Name in keyof T]?: T[Name] | null };

@@ -1,0 +1,51 @@
+/** The calls that read and change a folder's columns and views. */
+import * as v from 'valibot';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { bucket as anyBucket } from '../formats/schemas.ts';
+import { changeSchema, readSchema, updateSchema } from './schemas.ts';
+import * as valid from './validation.ts';
+
+const bucket = v.pipe(
+  anyBucket,
+  v.check((name) => !name.startsWith('.ringleaf-'), 'this bucket is reserved for Ringleaf itself'),
+);
+const QUORUM = { withQuorum: true };
+
+export const COLUMN_CALLS = defineCalls<EngineHost>()({
+  schema: {
+    params: v.strictObject({ bucket }),
+    phone: true,
+    handle: (host, params) => readSchema(engineOf(host), params.bucket),
+  },
+  changeSchema: {
+    params: v.strictObject({ bucket, changes: valid.changes }),
+    phone: true,
+    handle: (host, params) => changeSchema(engineOf(host), params.bucket, params.changes),
+  },
+  columns: {
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/columns' },
+    handle: async (host, params) => ({ columns: (await readSchema(engineOf(host), params.bucket, QUORUM)).columns }),
+  },
+  setColumns: {
+    params: v.strictObject({ bucket, columns: valid.columns }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/columns' },
+    async handle(host, { bucket: name, ...list }) {
+      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      return { columns };
+    },
+  },
+  views: {
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/views' },
+    handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
+  },
+  setViews: {
+    params: v.strictObject({ bucket, views: valid.views }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/views' },
+    async handle(host, { bucket: name, ...list }) {
+      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      return { views };
+    },
+  },
+});
