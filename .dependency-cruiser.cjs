@@ -24,6 +24,7 @@ const LAYERS = {
     ['formats'],
     ['engine'],
     ['device', 'moves'],
+    ['ids'],
     ['columns', 'counts', 'files', 'search', 'team'],
     ['links', 'records'],
     ['history', 'trash'],

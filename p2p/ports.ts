@@ -60,6 +60,8 @@ export const TRASH_BUCKET = '.ringleaf-trash';
 export const COUNTS_BUCKET = '.ringleaf-counts';
 /** The bucket that holds each folder's columns and views, under the folder's name. */
 export const COLUMNS_BUCKET = '.ringleaf-columns';
+/** The bucket that records where the records with permanent ids are. */
+export const IDS_BUCKET = '.ringleaf-ids';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 

@@ -9,6 +9,7 @@ import type { Call } from '../engine/call.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../files/local/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
+import { ID_CALLS } from '../ids/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
@@ -43,6 +44,7 @@ const DECLARED = {
   ...FILE_CALLS,
   ...EDITING_CALLS,
   ...LOCAL_CALLS,
+  ...ID_CALLS,
   ...SEARCH_CALLS,
   ...LINK_CALLS,
   ...BACKUP_CALLS,

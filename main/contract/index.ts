@@ -9,6 +9,7 @@ import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
+import type { IdCalls } from './ids.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { Job, MoveCalls } from './moves.ts';
@@ -30,6 +31,7 @@ export type * from './editing.ts';
 export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
+export type * from './ids.ts';
 export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
@@ -57,6 +59,7 @@ export type Calls = RecordCalls &
   FileCalls &
   EditingCalls &
   LocalCalls &
+  IdCalls &
   SearchCalls &
   LinkCalls &
   BackupCalls &

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError, errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { Job, JobFailure } from '../contract/index.ts';
 import type { Log } from '../engine/engine.ts';
+import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { eachLimit } from '../shared/each-limit.ts';
@@ -12,6 +13,7 @@ import type { JobRecord, JobStep, Journal } from './journal.ts';
 import { relink, runStep } from './key-steps.ts';
 
 export interface RunInit {
+  readonly engine: IdEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly journal: Pick<Journal, 'save' | 'remove'>;
@@ -127,11 +129,11 @@ export class JobRun {
   }
 
   #attempt(steps: readonly JobStep[], stop = this.#stopping.signal): Promise<void> {
-    const { ports, closing, log, onChange } = this.#init;
+    const { engine, ports, closing, log, onChange } = this.#init;
     return eachLimit(steps, KEYS_AT_ONCE, async (step) => {
       if (stop.aborted || closing.aborted) return;
       try {
-        this.done.set(step, await runStep({ ports, job: this.record, isResumed: this.#isResumed }, step));
+        this.done.set(step, await runStep({ engine, ports, job: this.record, isResumed: this.#isResumed }, step));
         this.#errors.delete(step);
       } catch (thrown) {
         const error = fromDiskError(thrown);

@@ -2,6 +2,8 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { ApiError } from '../contract/api-error.ts';
 import type { KeyName } from '../contract/index.ts';
+import { updateIdsAt } from '../ids/ids.ts';
+import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { covering } from '../moves/marks.ts';
 import { hasArrived, moveKey } from '../moves/move-key.ts';
@@ -17,6 +19,7 @@ import type { JobRecord, JobStep } from './journal.ts';
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 export interface StepContext {
+  readonly engine: IdEngine;
   readonly ports: MovePorts;
   readonly job: JobRecord;
   /** The job began before the member started, so the step may be done already. */
@@ -39,7 +42,10 @@ export async function runStep(context: StepContext, { from, to, versions = [] }:
   return { from };
 }
 
-async function move({ ports, job, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
+async function move({ engine, ports, job, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
+  // After a failure, `IdUpdater` makes the update.
+  const updateIds = (...names: KeyName[]): Promise<void> => updateIdsAt(engine, names).catch(() => undefined);
+  await updateIds(from);
   try {
     // An undo must not take along another note that has the title now.
     if (job.undoes !== undefined && !(await hasArrived(ports, to, from))) throw changed();
@@ -48,6 +54,7 @@ async function move({ ports, job, isResumed }: StepContext, from: KeyName, to: K
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
     if (!isResumed || !mayBeDone || !(await hasArrived(ports, from, to))) throw error;
   }
+  await updateIds(to, from);
 }
 
 /** Returns the dots of the deleted versions; none if the key was deleted before a restart. */

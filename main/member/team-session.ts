@@ -12,6 +12,7 @@ import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
+import { IdUpdater } from '../ids/updater.ts';
 import { Jobs } from '../jobs/jobs.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
@@ -186,6 +187,15 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     requireLevel: () => level.require('countsNeedUpdate'),
     log: init.log,
   });
+  const ids = new IdUpdater({
+    engine,
+    self: identity.signer.member,
+    after(ms, run) {
+      const timer = setTimeout(run, ms).unref();
+      return () => clearTimeout(timer);
+    },
+    failed: (error) => init.log('debug', 'A permanent id could not be updated.', { err: error }),
+  });
   const emptyings = new Emptyings({
     engine,
     store,
@@ -253,6 +263,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       level.stop();
       jobs.close();
       counts.stop();
+      ids.stop();
       merging.stop();
       emptyings.stop();
       collector.stop();

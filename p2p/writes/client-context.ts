@@ -14,7 +14,8 @@ import type { Seal } from '../causality/context-token.ts';
 import { contextToken, readToken } from '../causality/context-token.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
-import type { ActorId, Dot, KeyRef } from '../types.ts';
+import { keyRef } from '../ring/position.ts';
+import type { ActorId, BucketName, Dot, KeyRef } from '../types.ts';
 import type { DotAllocator } from './dot-allocator.ts';
 
 /** Equals the length of a real actor id. */
@@ -70,14 +71,20 @@ export function parseBackupContext(reader: Reader, ref: KeyRef, token: string): 
   if ('kind' in reading) return reading;
   const { seen, seenStamp, seenWrites, isSealed } = reading;
   if (isSealed) return { seen, seenStamp, seenWrites, known: (dot) => dot };
-  const upper = new Map([...seen.upper].map(([actor, counter]) => [foreign(actor), counter]));
-  const except = seen.except.map((range) => ({ ...range, actor: foreign(range.actor) })).sort(compareRanges);
+  const upper = new Map([...seen.upper].map(([actor, counter]) => [foreignActor(actor), counter]));
+  const except = seen.except.map((range) => ({ ...range, actor: foreignActor(range.actor) })).sort(compareRanges);
   return {
     seen: { upper, except },
     seenStamp,
     seenWrites: [],
-    known: ({ actor, counter }) => ({ actor: foreign(actor), counter }),
+    known: ({ actor, counter }) => ({ actor: foreignActor(actor), counter }),
   };
+}
+
+/** The context in the token of one of this member's own reads. The seal is not checked. */
+export function contextOfToken(bucket: BucketName, key: string, token: string): CausalContext {
+  const reading = readToken(keyRef(bucket, key, 1), token, () => new Uint8Array());
+  return reading.kind === 'context' ? reading.context : EMPTY_CONTEXT;
 }
 
 export function isRefused(seen: Seen | Refusal): seen is Refusal {
@@ -100,7 +107,8 @@ function sealedOrNot(
   return { seen: context, seenStamp: stamp, seenWrites: writes, isSealed };
 }
 
-function foreign(actor: ActorId): ActorId {
+/** The name that an actor has after a backup was imported into another team. */
+export function foreignActor(actor: ActorId): ActorId {
   return toBase64url(sha256(utf8Encode(`${PURPOSE}\0${actor}`)).subarray(0, ACTOR_BYTES));
 }
 

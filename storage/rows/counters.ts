@@ -2,7 +2,7 @@
  * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
-import { COUNTS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
+import { COUNTS_BUCKET, IDS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
 
 export interface Counters {
@@ -129,7 +129,7 @@ export function decodeCounters(payload: Buffer): SavedCounters | undefined {
   };
 }
 
-/** The count of keys leaves out file parts, the Trash's markers and the ledger of counts. */
+/** The count of keys leaves out file parts, permanent ids, the Trash's markers and the ledger of counts. */
 export function hasCountedKeys(bucket: BucketName | undefined): boolean {
-  return bucket !== PARTS_BUCKET && bucket !== TRASH_BUCKET && bucket !== COUNTS_BUCKET;
+  return bucket !== PARTS_BUCKET && bucket !== IDS_BUCKET && bucket !== TRASH_BUCKET && bucket !== COUNTS_BUCKET;
 }

@@ -1,0 +1,28 @@
+import * as v from 'valibot';
+import { defineCalls, type EngineHost, engineOf } from '../engine/call.ts';
+import { bucket, key, KEYS_LIMIT_MAX, list, text } from '../formats/schemas.ts';
+import { findRecord, recordIds, resolveIds } from './ids.ts';
+
+/** Any short text is accepted, because a link column may hold a value that is no id. */
+const id = text(256);
+
+export const ID_CALLS = defineCalls<EngineHost>()({
+  recordIds: {
+    params: v.strictObject({ bucket, keys: list(key, KEYS_LIMIT_MAX) }),
+    http: { method: 'POST', path: '/v1/buckets/:bucket/ids' },
+    phone: true,
+    handle: async (host, params) => ({ ids: await recordIds(engineOf(host), params.bucket, params.keys) }),
+  },
+  resolveIds: {
+    params: v.strictObject({ ids: list(id, KEYS_LIMIT_MAX) }),
+    http: { method: 'POST', path: '/v1/ids' },
+    phone: true,
+    handle: async (host, { ids }) => ({ records: await resolveIds(engineOf(host), ids) }),
+  },
+  findRecord: {
+    params: v.strictObject({ id }),
+    http: { method: 'GET', path: '/v1/ids/:id' },
+    phone: true,
+    handle: (host, params) => findRecord(engineOf(host), params.id),
+  },
+});

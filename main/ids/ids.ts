@@ -1,0 +1,83 @@
+/** Issues and resolves permanent ids. Everything here works offline. */
+import { randomBytes } from 'node:crypto';
+import type { FoundRecord, KeyName } from '../contract/index.ts';
+import { logOf } from '../moves/marks.ts';
+import { movedTo } from '../moves/trail.ts';
+import { isLive } from '../moves/writes.ts';
+import { mapLimit } from '../shared/each-limit.ts';
+import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../shared/record-id.ts';
+import { isSameKey } from '../shared/same-key.ts';
+import { locate, sightingOf } from './locate.ts';
+import { type IdEngine, Registry } from './registry.ts';
+
+const AT_ONCE = 32;
+const UNKNOWN: FoundRecord = { state: 'unknown' };
+
+/** The running requests of each member by key. Concurrent requests for one record share an id. */
+const issuing = new WeakMap<IdEngine, Map<string, Promise<string | null>>>();
+
+/** Returns the id of each key, and issues those that are missing. `null` if the key has no value. */
+export function recordIds(
+  engine: IdEngine,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly (string | null)[]> {
+  const registry = new Registry(engine);
+  const running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
+  issuing.set(engine, running);
+  return mapLimit(keys, AT_ONCE, (key) => {
+    const slot = logOf({ bucket, key });
+    const id = running.get(slot) ?? idOf(registry, { bucket, key }).finally(() => running.delete(slot));
+    running.set(slot, id);
+    return id;
+  });
+}
+
+/** Returns the key of each id. `null` if the record is deleted, or the text is no known id. */
+export function resolveIds(engine: IdEngine, ids: readonly string[]): Promise<readonly (KeyName | null)[]> {
+  const registry = new Registry(engine);
+  return mapLimit(ids, AT_ONCE, async (id) => {
+    const record = await find(registry, id);
+    return record.state === 'found' ? { bucket: record.bucket, key: record.key } : null;
+  });
+}
+
+export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {
+  return find(new Registry(engine), id);
+}
+
+/** Updates the entries of the records that have been at these keys. */
+export async function updateIdsAt(engine: IdEngine, names: readonly KeyName[]): Promise<void> {
+  const registry = new Registry(engine);
+  for (const name of names) for (const id of await registry.idsAt(name)) await updateId(registry, id);
+}
+
+/** Finds the record, and updates its entry if that is out of date. */
+export async function updateId(registry: Registry, id: string): Promise<FoundRecord> {
+  const { sighting, token } = await registry.read(id);
+  if (sighting === undefined) return UNKNOWN;
+  const { record, update } = await locate(registry.ports, sighting);
+  if (update !== undefined) await registry.write(id, update, token);
+  return record;
+}
+
+async function find(registry: Registry, text: string): Promise<FoundRecord> {
+  const id = parseRecordId(text);
+  const sighting = id === undefined || !registry.exists ? undefined : (await registry.read(id)).sighting;
+  return sighting === undefined ? UNKNOWN : (await locate(registry.ports, sighting)).record;
+}
+
+async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
+  const read = await registry.ports.keys.read(name);
+  const live = read.siblings.find(isLive);
+  // A late edit is about to follow its record to another key.
+  if (live === undefined || (await movedTo(registry.ports, name, read)) !== undefined) return null;
+  for (const id of await registry.idsAt(name)) {
+    const record = await find(registry, id);
+    if (record.state === 'found' && isSameKey(record, name)) return id;
+  }
+  const id = spellRecordId(randomBytes(RANDOM_LETTERS));
+  await registry.create();
+  await registry.write(id, sightingOf(name, read, live), '');
+  return id;
+}

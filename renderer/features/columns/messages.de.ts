@@ -1,0 +1,6 @@
+import type { Translation } from '../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  linkedRecords: { recordGone: '„{ $key }“ wurde inzwischen gelöscht oder umbenannt.' },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,3 @@
+import { translator } from '../../../main/shared/i18n/translator.ts';
+
+export const t = translator('linkedRecords', { recordGone: '“{ $key }” was deleted or renamed meanwhile.' });
