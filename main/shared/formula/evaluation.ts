@@ -1,0 +1,109 @@
+/** The state of evaluating one cell: the current record, the steps taken, and the formulas that wait for a result. */
+import type { ColumnSpec } from '../../contract/tables.ts';
+import { FormulaError } from './formula-error.ts';
+import type { Context, Evaluate } from './functions/definition.ts';
+import { CHAIN_MAX, CHARACTERS_PER_STEP, STEPS_MAX } from './limits.ts';
+import { t } from './messages.ts';
+import type { FormulaRecord } from './references.ts';
+import { toDay, type Value } from './values.ts';
+
+export interface LinkedRecord extends FormulaRecord {
+  readonly bucket: string;
+}
+
+export interface FormulaSources {
+  /** The declared columns of a linked record's folder. They are compiled again whenever the array is another one. */
+  columnsOf(bucket: string): readonly ColumnSpec[] | undefined;
+  /** `null` if the record was deleted, and `undefined` if it is not loaded. */
+  linked(id: string): LinkedRecord | null | undefined;
+  /** The local date in ISO 8601. */
+  today(): string;
+}
+
+export interface CompiledFormula {
+  readonly label: string;
+  readonly steps: number;
+  readonly evaluate: Evaluate<Evaluation>;
+}
+
+/** Reads a column of a record, or follows a link column to the next record. */
+export interface Folder {
+  read(name: string, record: FormulaRecord, evaluation: Evaluation): Value;
+  follow(name: string, record: FormulaRecord, evaluation: Evaluation): LinkedRecord | FormulaError | null;
+}
+
+const NO_COLUMNS: readonly ColumnSpec[] = [];
+const TOO_MANY_STEPS = new FormulaError('limit', () => t('tooManySteps', { max: STEPS_MAX }));
+const CHAIN_TOO_LONG = new FormulaError('limit', () => t('chainTooLong', { max: CHAIN_MAX }));
+
+export class Evaluation implements Context {
+  record: FormulaRecord = { key: '', values: {} };
+  readonly sources: FormulaSources;
+  readonly #compile: (columns: readonly ColumnSpec[]) => Folder;
+  readonly #folders = new Map<string, { readonly columns: readonly ColumnSpec[]; readonly folder: Folder }>();
+  #waiting: { readonly formula: CompiledFormula; readonly key: string }[] = [];
+  #steps = 0;
+  /** An error that ends the evaluation, and that `IFERROR` cannot catch. */
+  #fatal: FormulaError | undefined;
+  #today: { readonly text: string; readonly day: Value } | undefined;
+
+  constructor(sources: FormulaSources, compile: (columns: readonly ColumnSpec[]) => Folder) {
+    this.sources = sources;
+    this.#compile = compile;
+  }
+
+  get title(): string {
+    return this.record.key;
+  }
+
+  today(): Value {
+    const text = this.sources.today();
+    if (this.#today?.text !== text) this.#today = { text, day: toDay(text) };
+    return this.#today.day;
+  }
+
+  /** Evaluates a formula with a full budget of steps. */
+  cell(formula: CompiledFormula, record: FormulaRecord): Value {
+    this.#waiting = [];
+    this.#steps = 0;
+    this.#fatal = undefined;
+    return this.run(formula, record);
+  }
+
+  /** Evaluates a formula that the current cell depends on. */
+  run(formula: CompiledFormula, record: FormulaRecord): Value {
+    for (const other of this.#waiting)
+      if (other.formula === formula && other.key === record.key)
+        this.#fatal ??= new FormulaError('cycle', () => t('linkCycle', { name: formula.label }));
+    if (this.#waiting.length >= CHAIN_MAX) this.#fatal ??= CHAIN_TOO_LONG;
+    const exceeded = this.#spend(formula.steps);
+    if (exceeded !== undefined) return exceeded;
+    const outer = this.record;
+    this.record = record;
+    this.#waiting.push({ formula, key: record.key });
+    const value = formula.evaluate(this);
+    this.#waiting.pop();
+    this.record = outer;
+    return this.#fatal ?? value;
+  }
+
+  /** Counts the steps for a text, before anything processes it. */
+  charged(value: Value): Value {
+    return typeof value === 'string' ? (this.#spend(value.length / CHARACTERS_PER_STEP) ?? value) : value;
+  }
+
+  folderOf(bucket: string): Folder {
+    const columns = this.sources.columnsOf(bucket) ?? NO_COLUMNS;
+    const known = this.#folders.get(bucket);
+    if (known?.columns === columns) return known.folder;
+    const folder = this.#compile(columns);
+    this.#folders.set(bucket, { columns, folder });
+    return folder;
+  }
+
+  #spend(steps: number): FormulaError | undefined {
+    this.#steps += steps;
+    if (this.#steps > STEPS_MAX) this.#fatal ??= TOO_MANY_STEPS;
+    return this.#fatal;
+  }
+}

@@ -1,0 +1,197 @@
+/** Binds the names in a folder's formulas to its columns and to functions, and finds errors that need no record. */
+import type { ColumnSpec } from '../../contract/tables.ts';
+import type { CompiledFormula, Evaluation, Folder, LinkedRecord } from './evaluation.ts';
+import { FormulaError, type Span } from './formula-error.ts';
+import { functionName, functionNamed, signatureOf } from './functions/all.ts';
+import type { Evaluate } from './functions/definition.ts';
+import { CHAIN_MAX } from './limits.ts';
+import { t } from './messages.ts';
+import { OPERATORS } from './operators.ts';
+import { parseFormula, type Expression } from './parse.ts';
+import { findColumn, readDeclared, readUndeclared, storedValue, type FormulaRecord } from './references.ts';
+import { tokenize, type Token } from './tokens.ts';
+import { inRange } from './values.ts';
+
+type Compiled = Evaluate<Evaluation>;
+type Reader = (record: FormulaRecord, evaluation: Evaluation) => ReturnType<Compiled>;
+
+/** The findings of compiling one formula. */
+interface Findings {
+  /** The first error in the formula's text. */
+  error: FormulaError | undefined;
+  /** The formula columns that it names. */
+  readonly uses: { readonly column: ColumnSpec; readonly span: Span }[];
+}
+
+export class FolderFormulas implements Folder {
+  readonly #columns: readonly ColumnSpec[];
+  readonly #found = new Map<string, ColumnSpec | undefined>();
+  readonly #readers = new Map<string, Reader>();
+  readonly #bound = new Map<ColumnSpec, Findings & Pick<CompiledFormula, 'evaluate' | 'steps'>>();
+  readonly #formulas = new Map<string, CompiledFormula>();
+
+  constructor(columns: readonly ColumnSpec[]) {
+    this.#columns = columns;
+  }
+
+  /** Compiles a column on first use. Returns `undefined` if it is not a formula column. */
+  formula(field: string): CompiledFormula | undefined {
+    const known = this.#formulas.get(field);
+    if (known !== undefined) return known;
+    const column = this.#column(field);
+    if (column?.kind !== 'formula' || column.field !== field) return undefined;
+    const { evaluate, steps, error = this.#cycleOf(column) } = this.#bind(column);
+    const formula = { label: column.label, steps, evaluate: error === undefined ? evaluate : () => error };
+    this.#formulas.set(field, formula);
+    return formula;
+  }
+
+  read(name: string, record: FormulaRecord, evaluation: Evaluation): ReturnType<Compiled> {
+    return this.#reader(name)(record, evaluation);
+  }
+
+  follow(name: string, record: FormulaRecord, { sources }: Evaluation): LinkedRecord | FormulaError | null {
+    const column = this.#column(name);
+    if (column?.kind !== 'link' || column.deleted === true) return linkError(name, column);
+    const id = storedValue(record, column.field) ?? '';
+    if (id === '') return null;
+    if (typeof id !== 'string') return linkError(name, column);
+    const linked = sources.linked(id);
+    if (linked === null) return new FormulaError('deleted-record', () => t('deletedRecord', { name: column.label }));
+    return linked ?? new FormulaError('unavailable-record', () => t('unavailableRecord', { name: column.label }));
+  }
+
+  #column(name: string): ColumnSpec | undefined {
+    if (!this.#found.has(name)) this.#found.set(name, findColumn(this.#columns, name));
+    return this.#found.get(name);
+  }
+
+  #reader(name: string): Reader {
+    const reader = this.#readers.get(name) ?? this.#newReader(name);
+    this.#readers.set(name, reader);
+    return reader;
+  }
+
+  #newReader(name: string): Reader {
+    const column = this.#column(name);
+    if (column === undefined) return (record) => readUndeclared(record, name);
+    if (column.deleted === true) return () => deletedColumn(column);
+    if (column.kind === 'formula')
+      return (record, evaluation) => {
+        const formula = this.formula(column.field);
+        const value = formula === undefined ? null : evaluation.run(formula, record);
+        // The span of an error belongs to the other formula's text.
+        return value instanceof FormulaError && value.span ? new FormulaError(value.code, value.message) : value;
+      };
+    if (column.kind !== 'link') return (record) => readDeclared(record, column);
+    return (record, evaluation) => {
+      const linked = this.follow(name, record, evaluation);
+      return linked === null || linked instanceof FormulaError ? linked : linked.key;
+    };
+  }
+
+  #bind(column: ColumnSpec): Findings & Pick<CompiledFormula, 'evaluate' | 'steps'> {
+    const known = this.#bound.get(column);
+    if (known !== undefined) return known;
+    const { formula = '' } = column;
+    const findings: Findings = { error: undefined, uses: [] };
+    const parsed = parseFormula(formula);
+    const isInvalid = parsed instanceof FormulaError;
+    // A column whose formula is not written yet is empty.
+    if (isInvalid && (parsed.code !== 'syntax' || tokenize(formula).length > 0)) findings.error = parsed;
+    const evaluate = isInvalid ? () => null : this.#compile(parsed.root, findings);
+    const bound = { ...findings, evaluate, steps: isInvalid ? 1 : parsed.size };
+    this.#bound.set(column, bound);
+    return bound;
+  }
+
+  /** Searches breadth-first for the shortest path from a column back to itself. */
+  #cycleOf(start: ColumnSpec): FormulaError | undefined {
+    const seen = new Set<ColumnSpec>();
+    const queue = this.#bind(start).uses.map(({ column, span }) => ({ column, span, labels: [start.label] }));
+    for (const { column, span, labels } of queue) {
+      if (seen.has(column) || labels.length > CHAIN_MAX) continue;
+      seen.add(column);
+      const path = [...labels, column.label];
+      if (column === start) return new FormulaError('cycle', () => t('cycle', { path: path.join(' → ') }), span);
+      for (const next of this.#bind(column).uses) queue.push({ column: next.column, span, labels: path });
+    }
+    return undefined;
+  }
+
+  #compile(expression: Expression, findings: Findings): Compiled {
+    switch (expression.kind) {
+      case 'constant': {
+        const { value } = expression;
+        return () => value;
+      }
+      case 'column':
+        return this.#compileColumn(expression.name, expression.linked, findings);
+      case 'call': {
+        const args = expression.args.map((argument) => this.#compile(argument, findings));
+        return compileCall(expression.name, args, findings);
+      }
+      case 'operations': {
+        const first = this.#compile(expression.first, findings);
+        const rest = expression.rest.map(({ operator, operand }) => ({
+          operate: OPERATORS[operator],
+          operand: this.#compile(operand, findings),
+        }));
+        return (evaluation) => {
+          let left = first(evaluation);
+          for (const { operate, operand } of rest) {
+            if (left instanceof FormulaError) return left;
+            const right = operand(evaluation);
+            left = right instanceof FormulaError ? right : inRange(operate(left, right));
+          }
+          return left;
+        };
+      }
+    }
+  }
+
+  #compileColumn(name: Token, linked: readonly Token[], findings: Findings): Compiled {
+    const column = this.#column(name.text);
+    const last = linked.at(-1)?.text;
+    if (column?.deleted === true) findings.error ??= deletedColumn(column, name);
+    if (last === undefined) {
+      if (column?.kind === 'formula') findings.uses.push({ column, span: name });
+      const read = this.#reader(name.text);
+      return (evaluation) => evaluation.charged(read(evaluation.record, evaluation));
+    }
+    if (column?.kind !== 'link') findings.error ??= linkError(name.text, column, name);
+    const links = linked.slice(0, -1);
+    return (evaluation) => {
+      let record = this.follow(name.text, evaluation.record, evaluation);
+      for (const link of links) {
+        if (record === null || record instanceof FormulaError) break;
+        record = evaluation.folderOf(record.bucket).follow(link.text, record, evaluation);
+      }
+      if (record === null || record instanceof FormulaError) return record;
+      return evaluation.charged(evaluation.folderOf(record.bucket).read(last, record, evaluation));
+    };
+  }
+}
+
+function compileCall(word: Token, args: readonly Compiled[], findings: Findings): Compiled {
+  const name = functionName(word.text);
+  if (name === undefined) {
+    findings.error ??= new FormulaError('unknown-function', () => t('unknownFunction', { name: word.text }), word);
+    return () => null;
+  }
+  const definition = functionNamed(name);
+  if (!definition.accepts(args.length))
+    findings.error ??= new FormulaError('arguments', () => t('argumentCount', { signature: signatureOf(name) }), word);
+  return (evaluation) => evaluation.charged(inRange(definition.call(args, evaluation)));
+}
+
+function deletedColumn({ label }: ColumnSpec, span?: Span): FormulaError {
+  return new FormulaError('deleted-column', () => t('deletedColumn', { name: label }), span);
+}
+
+/** The reason why a name cannot be followed to a record. */
+function linkError(name: string, column: ColumnSpec | undefined, span?: Span): FormulaError {
+  if (column === undefined) return new FormulaError('unknown-column', () => t('unknownColumn', { name }), span);
+  if (column.deleted === true) return deletedColumn(column, span);
+  return new FormulaError('type', () => t('notLink', { name: column.label }), span);
+}

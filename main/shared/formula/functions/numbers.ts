@@ -1,0 +1,66 @@
+import { Day } from '../day.ts';
+import {
+  add,
+  awayFromZero,
+  divide,
+  halfAwayFromZero,
+  modulo,
+  roundToDecimals,
+  roundToMultiple,
+  type Rounding,
+} from '../decimal.ts';
+import { power } from '../operators.ts';
+import { DIVISION_BY_ZERO, isAbort, isBlank, NO_DATE, toDay, toNumber, type Value } from '../values.ts';
+import { typed, variadic, type FormulaFunction } from './definition.ts';
+
+export const NUMBER_FUNCTIONS = {
+  SUM: variadic('number', (values) => aggregate(values, sum)),
+  AVERAGE: variadic('number', (values) =>
+    aggregate(values, (numbers) => (numbers.length === 0 ? DIVISION_BY_ZERO : divide(sum(numbers), numbers.length))),
+  ),
+  MIN: extreme(Math.min),
+  MAX: extreme(Math.max),
+  ABS: typed('number', ['number'], Math.abs),
+  MOD: typed('number, divisor', ['number', 'number'], (number, divisor) =>
+    divisor === 0 ? DIVISION_BY_ZERO : modulo(number, divisor),
+  ),
+  POWER: typed('number, exponent', ['number', 'number'], power),
+  SQRT: typed('number', ['number'], Math.sqrt),
+  ROUND: toDecimals(halfAwayFromZero),
+  ROUNDUP: toDecimals(awayFromZero),
+  ROUNDDOWN: toDecimals(Math.trunc),
+  INT: typed('number', ['number'], (number) => roundToDecimals(number, 0, Math.floor)),
+  CEILING: toMultiple(Math.ceil),
+  FLOOR: toMultiple(Math.floor),
+} satisfies Record<string, FormulaFunction>;
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce(add, 0);
+}
+
+/** Skips empty values. */
+function aggregate(values: readonly Value[], compute: (numbers: readonly number[]) => Value): Value {
+  const numbers = values.filter((value) => !isBlank(value)).map(toNumber);
+  return numbers.find(isAbort) ?? compute(numbers as number[]);
+}
+
+/** The result is a date if an argument is one. */
+function extreme(pick: (...numbers: number[]) => number): FormulaFunction {
+  return variadic('value', (values) => {
+    const none = values.includes(NO_DATE) ? NO_DATE : 0;
+    if (!values.some((value) => value instanceof Day))
+      return aggregate(values, (numbers) => (numbers.length === 0 ? none : pick(...numbers)));
+    const days = values.filter((value) => !isBlank(value)).map(toDay);
+    return days.find(isAbort) ?? new Day(pick(...(days as Day[]).map(({ serial }) => serial)));
+  });
+}
+
+function toDecimals(rounding: Rounding): FormulaFunction {
+  return typed('number, [decimals]', ['number', 'number'], (number, decimals = 0) =>
+    roundToDecimals(number, decimals, rounding),
+  );
+}
+
+function toMultiple(rounding: Rounding): FormulaFunction {
+  return typed('number, [step]', ['number', 'number'], (number, step = 1) => roundToMultiple(number, step, rounding));
+}

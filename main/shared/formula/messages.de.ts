@@ -1,0 +1,43 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  formula: {
+    unexpected: '„{ $text }“ wird hier nicht erwartet.',
+    valueMissing: 'Hier fehlt ein Wert.',
+    quoteOpen: 'Dem Text fehlt das schließende Anführungszeichen.',
+    bracketOpen: 'Dem Spaltennamen fehlt die schließende eckige Klammer.',
+    parenthesisOpen: 'Diese Klammer wird nicht geschlossen.',
+    decimalComma: 'Schreiben Sie Dezimalzahlen mit Punkt, wie in 1.5.',
+    mixedSeparators:
+      'Trennen Sie Argumente entweder mit Kommas oder mit Semikolons, und schreiben Sie Dezimalzahlen mit Punkt.',
+
+    unknownColumn: 'Es gibt keine Spalte „{ $name }“.',
+    deletedColumn: 'Die Spalte „{ $name }“ wurde gelöscht.',
+    notLink: '„{ $name }“ ist keine Verknüpfung mit einem Eintrag.',
+    deletedRecord: 'Der Eintrag, auf den „{ $name }“ verweist, wurde gelöscht.',
+    unavailableRecord: 'Der Eintrag, auf den „{ $name }“ verweist, ist noch nicht verfügbar.',
+    unknownFunction: 'Es gibt keine Funktion { $name }. Funktionen haben englische Namen, etwa IF und SUM.',
+    argumentCount: 'Die Anzahl der Argumente stimmt nicht. Schreiben Sie { $signature }.',
+    cycle: 'Die Formel hängt von sich selbst ab: { $path }.',
+    linkCycle: '„{ $name }“ hängt über verknüpfte Einträge von sich selbst ab.',
+
+    divisionByZero: 'Die Formel teilt durch null.',
+    notNumber: '„{ $text }“ ist keine Zahl.',
+    notDate: '„{ $text }“ ist kein Datum.',
+    notBoolean: '„{ $text }“ ist weder TRUE noch FALSE.',
+    notPlain: '„{ $name }“ enthält verschachtelte Daten, die eine Formel nicht verwenden kann.',
+    notComparable: '„{ $left }“ lässt sich nicht mit „{ $right }“ vergleichen.',
+    notFound: 'Der Text enthält „{ $text }“ nicht.',
+    noCondition: 'Keine der Bedingungen trifft zu.',
+    numberRange: 'Das Ergebnis ist zu groß oder keine reelle Zahl.',
+    dateRange: 'Das Datum liegt außerhalb der Jahre 1 bis 9999.',
+    argumentRange: '„{ $text }“ ist als dieses Argument nicht erlaubt.',
+
+    tooLong: 'Eine Formel kann höchstens { $max } Zeichen haben.',
+    tooDeep: 'Eine Formel kann höchstens { $max } Klammerebenen haben.',
+    chainTooLong: 'Höchstens { $max } Formeln können in einer Kette voneinander abhängen.',
+    tooManySteps: 'Die Formel braucht mehr als { $max } Schritte.',
+    textTooLong: 'Eine Formel kann einen Text von höchstens { $max } Zeichen bilden.',
+  },
+} satisfies Translation<typeof t>;

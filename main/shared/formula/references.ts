@@ -1,0 +1,63 @@
+/** Resolves the column names in a formula, and reads a record's fields. */
+import type { ColumnSpec } from '../../contract/tables.ts';
+import { Day } from './day.ts';
+import { FormulaError } from './formula-error.ts';
+import { t } from './messages.ts';
+import { inRange, NO_DATE, type Value } from './values.ts';
+
+export interface FormulaRecord {
+  readonly key: string;
+  /** The parsed JSON object. */
+  readonly values: Readonly<Record<string, unknown>>;
+}
+
+/** This name means the record's title, unless a column or a field has it. */
+const TITLE_NAME = 'name';
+
+/** Looks for a field, then a label, then for either in another letter case. */
+export function findColumn(columns: readonly ColumnSpec[], name: string): ColumnSpec | undefined {
+  const lower = name.toLowerCase();
+  const live = columns.filter(({ deleted }) => deleted !== true);
+  return (
+    columns.find(({ field }) => field === name) ??
+    live.find(({ label }) => label === name) ??
+    live.find(({ field }) => field.toLowerCase() === lower) ??
+    live.find(({ label }) => label.toLowerCase() === lower)
+  );
+}
+
+/** Reads an own property only, so that `constructor` and `__proto__` are names like any other. */
+export function storedValue({ values }: FormulaRecord, field: string): unknown {
+  return Object.hasOwn(values, field) ? values[field] : undefined;
+}
+
+export function readDeclared(record: FormulaRecord, { field, label, kind }: ColumnSpec): Value {
+  const value = fromJson(storedValue(record, field), label);
+  if (kind !== 'date') return value;
+  if (value === null) return NO_DATE;
+  return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
+}
+
+/** Reads a name that no column declares. It is an error if the record has no such field. */
+export function readUndeclared(record: FormulaRecord, name: string): Value {
+  const lower = name.toLowerCase();
+  const field = Object.hasOwn(record.values, name)
+    ? name
+    : Object.keys(record.values).find((other) => other.toLowerCase() === lower);
+  if (field === undefined)
+    return isTitleName(name) ? record.key : new FormulaError('unknown-column', () => t('unknownColumn', { name }));
+  const value = fromJson(record.values[field], name);
+  return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
+}
+
+export function isTitleName(name: string): boolean {
+  return name.toLowerCase() === TITLE_NAME;
+}
+
+function fromJson(value: unknown, name: string): Value {
+  if (value === undefined || value === null || value === '') return null;
+  if (typeof value === 'number') return inRange(value);
+  if (typeof value === 'string' || typeof value === 'boolean') return value;
+  if (Array.isArray(value) && value.every((item) => typeof item === 'string')) return value.join(', ') || null;
+  return new FormulaError('type', () => t('notPlain', { name }));
+}
