@@ -1,9 +1,8 @@
-/** Calendar days without a time zone. */
+/** Calendar days without a time zone. They use integer arithmetic, because a table converts tens of thousands at once. */
 
-const DAY_MS = 86_400_000;
 const ISO_DAY = /^\d{4}-\d{2}-\d{2}$/;
-/** The Gregorian calendar repeats after 400 years. */
-const DAYS_IN_400_YEARS = 146_097;
+/** The calculations count from 0000-03-01, so that a leap day ends its year. This is the number of 1970-01-01. */
+const EPOCH = 719_468;
 
 export class Day {
   /** Days since 1970-01-01. */
@@ -15,17 +14,18 @@ export class Day {
 
   /** Months and days beyond their range carry over: month 13 is January of the next year. */
   static of(year: number, month: number, day: number): Day {
-    // `Date.UTC` reads the years 0 to 99 as 1900 to 1999.
-    return new Day(Date.UTC(year + 400, month - 1, day) / DAY_MS - DAYS_IN_400_YEARS);
+    const months = year * 12 + month - 3;
+    const years = Math.floor(months / 12);
+    return new Day(daysInYears(years) + daysInMonths(months - years * 12) + day - 1 - EPOCH);
   }
 
   /** Returns `undefined` unless the text is an existing day in ISO 8601. */
   static parse(text: string): Day | undefined {
     if (text.length !== 10 || !ISO_DAY.test(text)) return undefined;
-    const month = Number(text.slice(5, 7));
-    const dayOfMonth = Number(text.slice(8));
+    const month = twoDigits(text, 5);
+    const dayOfMonth = twoDigits(text, 8);
     if (month < 1 || month > 12 || dayOfMonth < 1) return undefined;
-    const day = Day.of(Number(text.slice(0, 4)), month, dayOfMonth);
+    const day = Day.of(twoDigits(text, 0) * 100 + twoDigits(text, 2), month, dayOfMonth);
     return day.isInRange && (dayOfMonth <= 28 || day.parts.day === dayOfMonth) ? day : undefined;
   }
 
@@ -35,8 +35,17 @@ export class Day {
   }
 
   get parts(): { readonly year: number; readonly month: number; readonly day: number } {
-    const date = new Date(this.serial * DAY_MS);
-    return { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() };
+    const days = this.serial + EPOCH;
+    // The estimate is at most one year too low.
+    const estimate = Math.floor(days / 365.2425);
+    const years = daysInYears(estimate + 1) <= days ? estimate + 1 : estimate;
+    const dayOfYear = days - daysInYears(years);
+    const months = Math.floor((5 * dayOfYear + 2) / 153);
+    return {
+      year: months < 10 ? years : years + 1,
+      month: ((months + 2) % 12) + 1,
+      day: dayOfYear - daysInMonths(months) + 1,
+    };
   }
 
   /** Monday is 0. */
@@ -46,7 +55,7 @@ export class Day {
 
   get iso(): string {
     const { year, month, day } = this.parts;
-    return `${String(year).padStart(4, '0')}-${month < 10 ? '0' : ''}${month}-${day < 10 ? '0' : ''}${day}`;
+    return `${String(year).padStart(4, '0')}${month < 10 ? '-0' : '-'}${month}${day < 10 ? '-0' : '-'}${day}`;
   }
 
   /** The last day of the month that is `months` later. */
@@ -61,4 +70,17 @@ export class Day {
     const same = Day.of(year, month + months, day);
     return day <= 28 ? same : new Day(Math.min(same.serial, this.endOfMonth(months).serial));
   }
+}
+
+function daysInYears(years: number): number {
+  return years * 365 + Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+}
+
+/** The days in the first months from March on. Every five months have 153 days. */
+function daysInMonths(months: number): number {
+  return Math.floor((153 * months + 2) / 5);
+}
+
+function twoDigits(text: string, at: number): number {
+  return (text.charCodeAt(at) - 48) * 10 + text.charCodeAt(at + 1) - 48;
 }

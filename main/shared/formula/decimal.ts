@@ -7,12 +7,13 @@
 /** The significant digits that a double always preserves. */
 const DIGITS = 15;
 const UNITS_MAX = 1e15;
-/** The powers of ten that a double represents exactly. */
-const POWERS = Array.from({ length: 23 }, (_, exponent) => Number(`1e${exponent}`));
+/** The largest power of ten that a double represents exactly. */
+const SCALE_MAX = 1e22;
+const POWERS = Array.from({ length: 309 }, (_, exponent) => Number(`1e${exponent}`));
 
 /** The smallest power of ten that scales the number to an integer of at most 15 digits, or `NaN`. */
 function scaleOf(number: number): number {
-  for (const scale of POWERS) {
+  for (let scale = 1; scale <= SCALE_MAX; scale *= 10) {
     const units = Math.round(number * scale);
     if (Math.abs(units) >= UNITS_MAX) break;
     if (units / scale === number) return scale;
@@ -43,7 +44,7 @@ export function multiply(a: number, b: number): number {
   const scaleA = scaleOf(a);
   const scaleB = scaleOf(b);
   const units = Math.round(a * scaleA) * Math.round(b * scaleB);
-  return Number.isSafeInteger(units) && scaleA * scaleB <= 1e22 ? units / (scaleA * scaleB) : a * b;
+  return Number.isSafeInteger(units) && scaleA * scaleB <= SCALE_MAX ? units / (scaleA * scaleB) : a * b;
 }
 
 export function divide(a: number, b: number): number {
@@ -58,8 +59,8 @@ export const awayFromZero: Rounding = (number) => Math.sign(number) * Math.ceil(
 
 /** @param decimals Negative values round to tens, hundreds and so on. */
 export function roundToDecimals(number: number, decimals: number, rounding: Rounding): number {
-  const places = Math.max(-308, Math.min(308, Math.trunc(decimals)));
-  const scale = POWERS[Math.abs(places)] ?? 10 ** Math.abs(places);
+  const places = Math.trunc(decimals);
+  const scale = POWERS[Math.abs(places)] ?? 1e308;
   if (places < 0) return roundToMultiple(number, scale, rounding);
   const units = significant(multiply(number, scale));
   return Math.abs(units) < UNITS_MAX ? rounding(units) / scale : number;

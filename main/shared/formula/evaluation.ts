@@ -41,7 +41,7 @@ export class Evaluation implements Context {
   readonly sources: FormulaSources;
   readonly #compile: (columns: readonly ColumnSpec[]) => Folder;
   readonly #folders = new Map<string, { readonly columns: readonly ColumnSpec[]; readonly folder: Folder }>();
-  #waiting: { readonly formula: CompiledFormula; readonly key: string }[] = [];
+  readonly #waiting: { readonly formula: CompiledFormula; readonly key: string }[] = [];
   #steps = 0;
   /** An error that ends the evaluation, and that `IFERROR` cannot catch. */
   #fatal: FormulaError | undefined;
@@ -64,7 +64,8 @@ export class Evaluation implements Context {
 
   /** Evaluates a formula with a full budget of steps. */
   cell(formula: CompiledFormula, record: FormulaRecord): Value {
-    this.#waiting = [];
+    // Formulas are left waiting only if a source threw.
+    if (this.#waiting.length > 0) this.#waiting.length = 0;
     this.#steps = 0;
     this.#fatal = undefined;
     return this.run(formula, record);

@@ -66,6 +66,8 @@ test('FO-1 operators and functions give the results of a spreadsheet, with eithe
   assert.equal(evaluate('"a" = "ä"'), false);
   assert.equal(evaluate('CEILING(-2.5, 2) & FLOOR(-2.5, 2)'), '-2-4');
   assert.equal(evaluate('VALUE("1.234,5 €") + VALUE("1.000", ",")'), 2234.5);
+  assert.equal(evaluate('CEILING(-2.5, -2) & FLOOR(-2.5, -2)'), '-4-2');
+  assert.equal(errorOf('SQRT(-1)').short, '#NUM!');
   assert.equal(evaluate(' = '), null);
 });
 

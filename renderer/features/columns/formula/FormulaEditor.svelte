@@ -1,0 +1,260 @@
+<script lang="ts">
+  /** The input for a formula, with its live result and a list that completes columns and functions. */
+  import { onDestroy } from 'svelte';
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { DECLARED_KINDS } from '../../../../main/shared/fields/column-types.ts';
+  import type { FormulaRecord } from '../../../../main/shared/formula/formulas.ts';
+  import { signatureOf } from '../../../../main/shared/formula/functions/all.ts';
+  import { storedValue } from '../../../../main/shared/formula/references.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { today } from '../../forms/today.ts';
+  import { LinkedRecords } from '../linked-records.svelte.ts';
+  import { toShown, toStored, type Reference } from './column-names.ts';
+  import { captionOf, complete, enclosingFunction, type Suggestion } from './completion.ts';
+  import FormulaResult from './FormulaResult.svelte';
+  import { t } from './messages.ts';
+  import { previewOf } from './preview.ts';
+
+  interface Props {
+    columns: readonly ColumnSpec[];
+    /** The formula's own column. */
+    field: string;
+    /** The stored form, which names fields. */
+    formula: string;
+    sample?: FormulaRecord | undefined;
+  }
+  let { columns, field, formula = $bindable(), sample }: Props = $props();
+
+  const id = $props.id();
+  const links = new LinkedRecords(getApp());
+  onDestroy(() => links.close());
+  const scope = $derived({
+    columns,
+    field,
+    fieldsAt,
+    today: () => today(),
+    columnsOf: (bucket: string) => links.columnsOf(bucket),
+    linked: (record: string) => links.get(record),
+  });
+
+  let input = $state<HTMLTextAreaElement>();
+  /** `undefined` until the user types. Labels of linked folders appear in the text as they load. */
+  let typed = $state<string>();
+  const text = $derived(typed ?? toShown(formula, scope));
+  $effect(() => {
+    if (typed !== undefined) formula = toStored(typed, scope);
+  });
+  const preview = $derived(toStored(text, scope) === '' ? undefined : previewOf(text, field, scope, sample));
+  const column: ColumnSpec = $derived({
+    field,
+    label: field,
+    ...columns.find((one) => one.field === field),
+    kind: 'formula',
+  });
+
+  /** `undefined` until the input has had the focus. */
+  let caret = $state<number>();
+  /** The suggestion that the user moved to, or -1 for none. `undefined` highlights the first match of typed text. */
+  let moved = $state<number | undefined>(-1);
+  const completion = $derived(complete(text, caret ?? text.length, scope));
+  const active = $derived(moved ?? (completion.isUnfinished ? 0 : -1));
+  const highlighted = $derived(completion.suggestions[active]);
+  const described = $derived(highlighted ? highlighted.function : enclosingFunction(text, caret ?? 0));
+
+  $effect(() => {
+    if (highlighted !== undefined) document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: 'nearest' });
+  });
+
+  function fieldsAt(path: readonly Reference[]): readonly string[] {
+    let record = sample;
+    for (const { column: link } of path) {
+      const target = record && link && storedValue(record, link.field);
+      record = typeof target === 'string' ? (links.get(target) ?? undefined) : undefined;
+    }
+    return Object.keys(record?.values ?? {});
+  }
+
+  function oninput({ currentTarget }: { readonly currentTarget: HTMLTextAreaElement }): void {
+    [typed, caret, moved] = [currentTarget.value, currentTarget.selectionStart, undefined];
+  }
+
+  function followCaret(): void {
+    if (input !== undefined && input.selectionStart !== caret) [caret, moved] = [input.selectionStart, -1];
+  }
+
+  /** Runs in the capture phase, so that Escape can leave the list without closing the dialog. */
+  function onkeydowncapture(event: KeyboardEvent): void {
+    if (event.isComposing || event.shiftKey) return;
+    followCaret();
+    if (!(highlighted === undefined ? handleInText(event) : handleInList(event.key, highlighted))) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** Arrow Down enters the list from the end of the text, and with Alt from anywhere. */
+  function handleInText({ key, altKey }: KeyboardEvent): boolean {
+    if (key === 'Enter') input?.form?.requestSubmit();
+    else if (key === 'ArrowDown' && (altKey || caret === text.length)) moved = 0;
+    else return false;
+    return true;
+  }
+
+  function handleInList(key: string, suggestion: Suggestion): boolean {
+    if (key === 'Enter' || key === 'Tab') insert(suggestion);
+    else if (key === 'ArrowDown') moved = Math.min(active + 1, completion.suggestions.length - 1);
+    else if (key === 'ArrowUp') moved = active - 1;
+    else if (key === 'Escape') moved = -1;
+    else return false;
+    return true;
+  }
+
+  function insert(suggestion: Suggestion): void {
+    if (input === undefined) return;
+    const { from, to } = completion.span;
+    const end = Math.max(to, input.selectionEnd);
+    input.focus();
+    input.setSelectionRange(from, end);
+    // Unlike `setRangeText`, this keeps the input's undo history.
+    document.execCommand('insertText', false, suggestion.insert);
+    moved = -1;
+  }
+</script>
+
+<div class="editor">
+  <label for={id}>{t('formula')}</label>
+  <textarea
+    {id}
+    bind:this={input}
+    value={text}
+    rows="2"
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+    aria-autocomplete="list"
+    aria-controls="{id}-list"
+    aria-activedescendant={highlighted && `${id}-${active}`}
+    aria-invalid={preview?.span !== undefined}
+    aria-describedby="{id}-result {id}-help"
+    data-testid="formula-input"
+    {oninput}
+    {onkeydowncapture}
+    onkeyup={followCaret}
+    onclick={followCaret}
+    onselectionchange={followCaret}
+    onblur={() => (moved = -1)}></textarea>
+  <FormulaResult id="{id}-result" {text} {preview} {column} name={sample?.key} />
+  <div class="panel">
+    <ul
+      id="{id}-list"
+      role="listbox"
+      aria-label={t('suggestions')}
+      tabindex="-1"
+      hidden={completion.suggestions.length === 0}
+    >
+      {#each completion.suggestions as suggestion, index (index)}
+        <!-- The input handles the keys. -->
+        <!-- svelte-ignore a11y_click_events_have_key_events -->
+        <li
+          id="{id}-{index}"
+          role="option"
+          aria-selected={index === active}
+          data-testid="formula-suggestion"
+          onmousedown={(event) => event.preventDefault()}
+          onclick={() => insert(suggestion)}
+        >
+          <code translate="no">{visible(captionOf(suggestion))}</code>
+          <small>{DECLARED_KINDS.find(({ name }) => name === suggestion.column?.kind)?.label()}</small>
+        </li>
+      {/each}
+    </ul>
+    {#if completion.suggestions.length === 0}<p class="none">{t('noSuggestion')}</p>{/if}
+    <p id="{id}-help" class="help" aria-live="polite" data-testid="formula-help">
+      {#if described !== undefined}
+        <code translate="no">{signatureOf(described)}</code> {t(`about${described}`)}
+      {:else}
+        {highlighted?.column?.kind === 'link' ? t('linkHelp') : t('help')}
+      {/if}
+    </p>
+  </div>
+</div>
+
+<style>
+  .editor {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  label {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  textarea {
+    width: 100%;
+    min-height: 2.25rem;
+    max-height: 10rem;
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+    font-family: var(--font-mono);
+    field-sizing: content;
+    resize: none;
+    /* Brings the result and the list into view with the input. */
+    scroll-margin-bottom: 12rem;
+  }
+  textarea[aria-invalid='true'] {
+    border-color: var(--danger);
+  }
+  .panel {
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    font-size: var(--size-s);
+  }
+  ul,
+  .none {
+    height: 6.5rem;
+    padding: var(--space-1);
+    overflow-y: auto;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+    min-height: 1.75rem;
+    padding: 0 var(--space-2);
+    border-radius: var(--radius-s);
+    cursor: pointer;
+  }
+  li:hover {
+    background: var(--surface-hover);
+  }
+  li[aria-selected='true'] {
+    background: var(--surface-selected);
+    outline: 1px solid var(--accent);
+    outline-offset: -1px;
+  }
+  code {
+    min-width: 0;
+    color: var(--text);
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+    overflow-wrap: anywhere;
+  }
+  small,
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .none,
+  .help {
+    padding: var(--space-2) var(--space-3);
+  }
+  .help {
+    min-height: calc(2lh + 2 * var(--space-2));
+    background: var(--bg-sunken);
+  }
+</style>

@@ -1,0 +1,27 @@
+/** Evaluates the editor's text for a sample record. */
+import { FormulaError, type FormulaValue, type Span } from '../../../../main/shared/formula/formula-error.ts';
+import { compileFormulas, type FormulaRecord, type FormulaSources } from '../../../../main/shared/formula/formulas.ts';
+import { readUndeclared } from '../../../../main/shared/formula/references.ts';
+import { shownReferences, shownSpan, toStored, type Scope } from './column-names.ts';
+
+export interface Preview {
+  readonly value: FormulaValue;
+  /** The place of the error in the editor's text. It is not set for an error that the sample's values cause. */
+  readonly span?: Span;
+}
+
+const EMPTY_RECORD: FormulaRecord = { key: '', values: {} };
+
+export function previewOf(text: string, field: string, scope: Scope & FormulaSources, sample = EMPTY_RECORD): Preview {
+  const formula = toStored(text, scope);
+  const label = scope.columns.find((column) => column.field === field)?.label ?? field;
+  const others = scope.columns.filter((column) => column.field !== field);
+  const value = compileFormulas([...others, { field, label, kind: 'formula', formula }], scope).valueOf(field, sample);
+  if (value instanceof FormulaError && value.span) return { value, span: shownSpan(value.span, formula, text) };
+  // A mistyped name is reported even if it is in a branch that the sample does not take.
+  for (const { token, column, links } of shownReferences(text, scope)) {
+    const read = column === undefined && links.length === 0 ? readUndeclared(sample, token.text) : null;
+    if (read instanceof FormulaError && read.code === 'unknown-column') return { value: read, span: token };
+  }
+  return { value };
+}
