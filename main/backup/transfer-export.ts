@@ -8,9 +8,16 @@
  *
  * A file's parts precede its key, as keys of a separate bucket. Siblings that share a part list it once.
  */
-import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type ExportOutcome } from '../../p2p/index.ts';
+import {
+  COLUMNS_BUCKET,
+  DEFAULT_SETTINGS,
+  PARTS_BUCKET,
+  type BucketSettings,
+  type ExportOutcome,
+} from '../../p2p/index.ts';
 import { manifestsIn } from '../formats/manifest.ts';
 import type { Engine } from '../engine/engine.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
@@ -22,6 +29,7 @@ import { t } from '../shared/messages/errors.ts';
 export interface ExportLine {
   /** Includes the line feed. */
   readonly text: string;
+  /** Columns and views count as settings. */
   readonly kind: 'key' | 'settings' | 'part';
   /** Marks a file whose parts are not all reachable. */
   readonly isWithoutContents?: true;
@@ -65,9 +73,23 @@ export async function* exportLines(
       if (line.kind === 'part' && !isSaid && ofParts !== undefined)
         yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
       isSaid ||= line.kind === 'part';
-      yield line;
+      yield bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
     }
   }
+  const ofColumns = settings.get(COLUMNS_BUCKET);
+  if (only !== undefined && ofColumns !== undefined) yield* schemaLines(engine, only, ofColumns);
+}
+
+/** A bucket's columns and views. Every device has them, so their quorum must not hold up the export. */
+async function* schemaLines(
+  engine: Engine,
+  bucket: string,
+  settings: BucketSettings,
+): AsyncGenerator<ExportLine, void> {
+  const found = await new BulkAccess(engine, true).export({ bucket: COLUMNS_BUCKET, key: bucket });
+  if (found.siblings.length === 0) return;
+  yield { text: settingsLine(COLUMNS_BUCKET, settings), kind: 'settings' };
+  yield { text: keyLine(COLUMNS_BUCKET, bucket, found), kind: 'settings' };
 }
 
 interface Reading {

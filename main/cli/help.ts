@@ -33,6 +33,18 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   },
   patch: { words: 'BUCKET KEY', does: 'change fields of a record', options: ['set', 'unset', 'add', ...WRITING] },
   movements: { words: 'BUCKET KEY', does: 'list who added to or took from the numbers of a record' },
+  columns: {
+    words: 'BUCKET [FILE|-]',
+    does: "list a bucket's columns, or replace them from a file",
+    options: ['file'],
+    more: 'The file has JSON as --json prints it, or only the list: [{"field": "price", "kind": "money"}]',
+  },
+  views: {
+    words: 'BUCKET [FILE|-]',
+    does: "list a bucket's saved views, or replace them from a file",
+    options: ['file'],
+    more: 'The file has JSON as --json prints it, or only the list: [{"name": "By place", "groupBy": "place"}]',
+  },
   del: {
     words: 'BUCKET KEY',
     does: 'delete the one value that is there; several are shown instead',

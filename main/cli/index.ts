@@ -12,6 +12,7 @@ const moving = () => import('./job-commands.ts');
 const editing = () => import('./editing-commands.ts');
 const emptying = () => import('./trash-commands.ts');
 const linking = () => import('./link-commands.ts');
+const declaring = () => import('./column-commands.ts');
 const keeping = () => import('./local-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
@@ -23,6 +24,8 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   put: async () => (await keys()).put,
   patch: async () => (await keys()).patch,
   movements: async () => (await keys()).movements,
+  columns: async () => (await declaring()).columns,
+  views: async () => (await declaring()).views,
   del: async () => (await keys()).del,
   undelete: async () => (await keys()).undelete,
   trash: async () => (await emptying()).trash,

@@ -7,7 +7,7 @@ import { COLUMNS_BUCKET, DEFAULT_SETTINGS, type BucketSettings, type ReadOutcome
 import { ApiError } from '../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
-import type { Engine } from '../engine/engine.ts';
+import type { Engine, Log } from '../engine/engine.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
@@ -86,14 +86,26 @@ export function updateSchema(
   });
 }
 
-/** Replaces a schema's siblings by their join. Members that do this simultaneously make the same write. */
-export function joinSiblings(engine: SchemaEngine, bucket: string): Promise<void> {
+/**
+ * Joins siblings as soon as they meet, because older releases would ask their users to choose one.
+ * @returns A function that stops it.
+ */
+export function keepJoined(engine: SchemaEngine & Pick<Engine, 'onConflict'>, log: Log): () => void {
+  return engine.onConflict(({ bucket, key }) => {
+    if (bucket !== COLUMNS_BUCKET) return;
+    joinSiblings(engine, key).catch((error: unknown) => log('warn', 'Columns could not be merged.', { err: error }));
+  });
+}
+
+/** Members that do this simultaneously make the same write. */
+function joinSiblings(engine: SchemaEngine, bucket: string): Promise<void> {
   return inTurn(engine, bucket, async () => {
     const { registers, siblings, context, hasLaterFormat } = await read(engine, bucket, {});
     if (siblings.length < 2 || hasLaterFormat) return;
+    const text = encode(registers);
     const dots = siblings.map(({ dot }) => dot).sort();
-    const writeId = createHash('sha256').update(dots.join()).digest('base64url');
-    await write(engine, { bucket, text: encode(registers), context, writeId }, {});
+    const writeId = createHash('sha256').update(`${dots.join()}\0${text}`).digest('base64url');
+    await write(engine, { bucket, text, context, writeId }, {});
   });
 }
 

@@ -13,7 +13,7 @@ const PROPERTIES_MAX = 64;
 const DEPTH_MAX = 8;
 const PROTOTYPE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
 
-export const KINDS = [
+const KINDS = [
   'text',
   'number',
   'money',

@@ -1,7 +1,9 @@
 /** Runs one job: its steps, several at a time, and then the rewriting of links. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { carry, planCarry, type CarryPlan } from '../columns/carry.ts';
+import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../contract/api-error.ts';
-import type { Job, JobFailure } from '../contract/index.ts';
+import type { Job, JobFailure, MoveItem } from '../contract/index.ts';
 import type { Log } from '../engine/engine.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
@@ -14,6 +16,7 @@ import { relink, runStep } from './key-steps.ts';
 
 export interface RunInit {
   readonly engine: IdEngine;
+  readonly engine: SchemaEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly journal: Pick<Journal, 'save' | 'remove'>;
@@ -35,6 +38,7 @@ export class JobRun {
   /** Never rejects. */
   readonly ended: Promise<void>;
   undoneBy: string | undefined;
+  schemas: CarryPlan | undefined;
   readonly #init: RunInit;
   readonly #isResumed: boolean;
   readonly #errors = new Map<JobStep, unknown>();
@@ -46,12 +50,13 @@ export class JobRun {
   constructor(init: RunInit, record: JobRecord, isResumed: boolean) {
     this.#init = init;
     this.record = record;
+    this.schemas = record.schemas;
     this.#isResumed = isResumed;
     this.ended = this.#run();
   }
 
   get job(): Job {
-    const { startedAt: _, steps, relink: __, ...request } = this.record;
+    const { startedAt: _, steps, relink: __, schemas: ___, ...request } = this.record;
     // An attachment that cannot move stays where it is, and the note's links lead there.
     const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
     return {
@@ -87,7 +92,10 @@ export class JobRun {
       if (record.relink === undefined) await this.#runSteps();
       else for (const step of record.steps) this.done.set(step, { from: step.to ?? step.from, to: step.from });
       closing.throwIfAborted();
-      if (record.kind === 'move' && this.done.size > 0) await this.#relink();
+      if (record.kind === 'move' && this.done.size > 0) {
+        if (record.relink === undefined) await this.#carrySchemas(record.items);
+        await this.#relink();
+      }
       closing.throwIfAborted();
       await journal.remove(record.id);
     } catch (error) {
@@ -144,12 +152,27 @@ export class JobRun {
     });
   }
 
+  /** A refusal leaves the schema with the source, and does not keep the job's links from being rewritten. */
+  async #carrySchemas(items: readonly MoveItem[]): Promise<void> {
+    const { engine, journal, log } = this.#init;
+    const moved = new Set([...this.done.keys()].map(({ from }) => from.bucket));
+    const schemas = (this.schemas ??= await planCarry(engine, items, moved));
+    if (schemas.steps.length === 0) return;
+    await journal.save({ ...this.record, schemas });
+    await carry(engine, schemas.steps).catch((error: unknown) => {
+      if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
+      log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
+    });
+  }
+
   async #relink(): Promise<void> {
     const { ports, links, journal, closing, onChange } = this.#init;
+    const { schemas } = this;
     const moves = [...this.done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
     const plan = this.record.relink ?? (await links.planRelink(moves));
     // A plan made after some links were rewritten could rewrite them again.
-    if (plan.sources.length > 0) await journal.save({ ...this.record, steps: moves, relink: plan });
+    if (plan.sources.length > 0)
+      await journal.save({ ...this.record, ...(schemas && { schemas }), steps: moves, relink: plan });
     this.#areLinksIncomplete = !plan.complete;
     const names = new Map(moves.map(({ from, to }) => [idOf(from), to]));
     await eachLimit(plan.sources, KEYS_AT_ONCE, async ({ bucket, key, rewrites }) => {

@@ -109,10 +109,12 @@ export class Jobs {
         ? { kind: 'move', items: record.items.map((item) => ({ ...item, from: item.to, to: item.from })) }
         : { kind: record.kind === 'deletion' ? 'undeletion' : 'deletion', items: record.items };
     const steps = [...run.done.values()];
+    const { steps: carried = [], undo } = run.schemas ?? {};
+    const schemas = undo && { schemas: { steps: undo, undo: carried } };
     const undoId = newId();
     run.undoneBy = undoId;
     try {
-      return (await this.#start({ ...request, undoes: id }, steps.reverse(), undoId)).job;
+      return (await this.#start({ ...request, ...schemas, undoes: id }, steps.reverse(), undoId)).job;
     } catch (error) {
       run.undoneBy = undefined;
       throw error;
@@ -120,7 +122,7 @@ export class Jobs {
   }
 
   async #start(
-    request: JobRequest & Pick<JobRecord, 'undoes'>,
+    request: JobRequest & Pick<JobRecord, 'undoes' | 'schemas'>,
     steps: readonly JobStep[],
     id = newId(),
   ): Promise<JobRun> {

@@ -1,5 +1,6 @@
 /** The jobs that have not ended, as rows of this device's store. Older releases ignore these rows. */
 import type { Store } from '../../p2p/index.ts';
+import type { CarryPlan } from '../columns/carry.ts';
 import type { JobRequest, KeyName } from '../contract/index.ts';
 import type { RelinkPlan } from '../links/links.ts';
 
@@ -19,6 +20,8 @@ export type JobRecord = JobRequest & {
   readonly startedAt: number;
   readonly steps: readonly JobStep[];
   readonly undoes?: string;
+  /** The changes of columns and views. They are planned once the keys have moved, or by the job that this one undoes. */
+  readonly schemas?: CarryPlan;
   /** Present once the keys have moved. `steps` then lists only those that did. */
   readonly relink?: RelinkPlan;
 };

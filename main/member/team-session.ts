@@ -7,6 +7,7 @@ import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
 import type { NewInvite } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
+import { keepJoined } from '../columns/schemas.ts';
 import { Counts } from '../counts/counts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
@@ -165,6 +166,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     roomBytes,
     log: init.log,
   });
+  closers.push(keepJoined(local.engine, init.log));
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
   const moves = { ...movePortsOf(keepingFiles(engine, files)), self: identity.signer.member };

@@ -2,7 +2,7 @@
  * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
-import { COUNTS_BUCKET, IDS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
+import { COLUMNS_BUCKET, COUNTS_BUCKET, IDS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
 
 export interface Counters {
@@ -129,7 +129,15 @@ export function decodeCounters(payload: Buffer): SavedCounters | undefined {
   };
 }
 
-/** The count of keys leaves out file parts, permanent ids, the Trash's markers and the ledger of counts. */
+const UNCOUNTED: ReadonlySet<BucketName | undefined> = new Set([
+  PARTS_BUCKET,
+  IDS_BUCKET,
+  TRASH_BUCKET,
+  COUNTS_BUCKET,
+  COLUMNS_BUCKET,
+]);
+
+/** The count of keys leaves out file parts, ids, the Trash's markers, the ledger of counts, and columns. */
 export function hasCountedKeys(bucket: BucketName | undefined): boolean {
-  return bucket !== PARTS_BUCKET && bucket !== IDS_BUCKET && bucket !== TRASH_BUCKET && bucket !== COUNTS_BUCKET;
+  return !UNCOUNTED.has(bucket);
 }

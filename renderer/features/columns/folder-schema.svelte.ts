@@ -46,7 +46,12 @@ export class FolderSchema {
    * @returns The changes that undo these.
    * @throws If the member refuses them. They are then no longer shown.
    */
-  change(changes: readonly SchemaChange[]): Promise<readonly SchemaChange[]> {
+  change(wanted: readonly SchemaChange[]): Promise<readonly SchemaChange[]> {
+    const changes = wanted.map((change) => {
+      const seenChoices =
+        'column' in change && 'set' in change && change.set.choices && this.column(change.column)?.choices;
+      return seenChoices ? { seenChoices, ...change } : change;
+    });
     const entry = { changes };
     this.#pending = [...this.#pending, entry];
     return this.#inTurn(async () => {

@@ -1,0 +1,28 @@
+/** A real member without teammates, in the test's process. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after } from 'node:test';
+import { parseStartOptions } from '../../../../main/device/options.ts';
+import { startMember, type Member } from '../../../../main/member/member.ts';
+import { realParts } from '../../../../main/member/parts.ts';
+
+const NO_SECRETS = { passphrase: () => Promise.reject(new Error('no passphrase')), keychain: undefined };
+const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht'];
+
+/** The member stops after the file's last test. */
+export async function loneMember(): Promise<Member['dispatch']> {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-lone-'));
+  const options = parseStartOptions(['--data-dir', dir, ...LOCAL, '--create-team', 'Test', '--partitions', '8'], {});
+  const member = await startMember(options, () => undefined, NO_SECRETS, realParts);
+  after(async () => {
+    await member.stop();
+    rmSync(dir, { recursive: true, force: true });
+  });
+  return member.dispatch;
+}
+
+export function putRecord(member: Member['dispatch'], bucket: string, key: string, record: object): Promise<unknown> {
+  const value = JSON.stringify(record);
+  return member.call('put', { bucket, key, value, encoding: 'utf8', contentType: 'application/json' });
+}
