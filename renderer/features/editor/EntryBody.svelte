@@ -181,7 +181,7 @@
   <WithSidePanel {entry} onDo={run}>
     {#if form.view === 'form'}
       <Later load={formArea}>
-        {#snippet children(FormArea)}<FormArea {form} />{/snippet}
+        {#snippet children(FormArea)}<FormArea {form} {entry} />{/snippet}
       </Later>
     {:else}
       <TextArea

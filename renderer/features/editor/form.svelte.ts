@@ -204,7 +204,7 @@ export class Form {
    * Puts the draft's invalid inputs back into their fields.
    * @returns the inputs whose field no longer exists. They do not block saving.
    */
-  restoreInvalid(fields: readonly ShownField[]): readonly InvalidInput[] {
+  restoreInvalid(fields: readonly Pick<ShownField, 'name' | 'key'>[]): readonly InvalidInput[] {
     // The missing fields may exist in another sibling.
     if (this.entry.readOnly) return [];
     const { invalidInputs } = this.entry;

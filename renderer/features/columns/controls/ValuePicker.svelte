@@ -51,7 +51,7 @@
   const options = $derived.by(() => {
     const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
     if (spec.kind !== 'person') return optionsAmong([...(column.choices ?? []), ...stored], text);
-    const people = app.members.flatMap(({ person, removed }) => (person === null || removed !== null ? [] : [person]));
+    const people = app.members.flatMap(({ person, status }) => (person === null || status === 'left' || status === 'removed' ? [] : [person]));
     return peopleAmong([...people, ...stored].toSorted(compareNames), { name: self, me: t('me') }, text);
   });
 
@@ -83,6 +83,14 @@
     links.idOf(folder, record).then((id) => end(id === value ? undefined : { written: JSON.stringify(id) }), report);
   }
 
+  /** The popover is at the end of the page, so the browser's next tab stop would be far from the anchor. */
+  function leaveByTab(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
+    const stops = [...event.currentTarget.querySelectorAll('input:not([hidden]), button')];
+    if (event.key !== 'Tab' || event.target !== stops.at(event.shiftKey ? 0 : -1)) return;
+    event.preventDefault();
+    finish();
+  }
+
   function report(error: unknown): void {
     notify('error', messageOf(error));
   }
@@ -100,6 +108,8 @@
       collisionPadding={12}
       strategy="fixed"
       data-testid="value-picker"
+      trapFocus={false}
+      onkeydown={leaveByTab}
       onOpenAutoFocus={(event) => event.preventDefault()}
       onCloseAutoFocus={(event) => event.preventDefault()}
     >

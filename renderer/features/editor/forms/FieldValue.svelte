@@ -3,7 +3,7 @@
   import type { ShownField } from '../../forms/field-memory.ts';
   import { formatJsonError, parseSource } from '../../../../main/shared/merge/json-source.ts';
   import { kindNamed } from '../../../../main/shared/fields/kinds.ts';
-  import { parseInput, setField, textOf } from '../../../../main/shared/fields/record.ts';
+  import { parseInput, textOf, withField, type ParsedInput, type RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -27,8 +27,14 @@
     /** The id under which the form keeps invalid input for this control. */
     place: string;
     whyId: string;
+    /** Replaces the field's name and the conversions of its kind with those of a declared column. */
+    column?: {
+      readonly label: string;
+      readonly parse: (typed: string) => ParsedInput;
+      readonly toInput: (field: RecordField) => string;
+    };
   }
-  let { form, field, isRemoved, place, whyId }: Props = $props();
+  let { form, field, isRemoved, place, whyId, column }: Props = $props();
 
   const app = getApp();
   const uploads = getUploads();
@@ -40,23 +46,28 @@
   const mark = $derived(form.marks.fields.get(field.name));
   /** The field with teammates' unsaved input applied. */
   const now = $derived(mark?.field ?? field);
-  const remoteText = $derived(hasFocus ? undefined : mark?.field && textOf(mark.field));
+  const label = $derived(visible(column?.label ?? field.name));
+  const inputOf = $derived(column?.toInput ?? textOf);
+  const remoteText = $derived(hasFocus ? undefined : mark?.field && inputOf(mark.field));
+  /** A column stores `3/4/2027` in another spelling. The input keeps the typed one until it loses the focus. */
+  let spelling = $state.raw<{ readonly typed: string; readonly written: string }>();
+  const ownText = $derived(spelling?.written === field.written ? spelling.typed : inputOf(field));
   const readOnly = $derived(form.entry.readOnly || isRemoved);
   const common = $derived({
-    'aria-label': visible(field.name),
+    'aria-label': label,
     'aria-invalid': held !== undefined,
-    'aria-describedby': held === undefined ? undefined : whyId,
+    'aria-describedby': held === undefined && column === undefined ? undefined : whyId,
     autocomplete: 'off',
     class: { theirs: remoteText !== undefined },
     onfocus: () => (hasFocus = true),
-    onblur: () => (hasFocus = false),
+    onblur: () => ([hasFocus, spelling] = [false, undefined]),
     'data-testid': 'field-value',
   } as const);
 
   function write(written: string): void {
     const { name } = field;
     form.clearInvalid(place);
-    form.edit(place, (source) => setField(source, name, written), true);
+    form.edit(place, (source) => withField(source, name, written), true);
   }
 
   /** Resets the switch, so that it changes only when the record does. */
@@ -64,11 +75,12 @@
     const { name } = field;
     const wanted = String(event.currentTarget.checked);
     event.currentTarget.checked = now.written === 'true';
-    form.editAndSave(place, (source) => setField(source, name, wanted));
+    if (!isRemoved) form.editAndSave(place, (source) => withField(source, name, wanted));
   }
 
   function writeLine(typed: string): void {
-    const parsed = parseInput(field.shown, typed);
+    const parsed = column?.parse(typed) ?? parseInput(field.shown, typed);
+    if (column !== undefined && hasFocus && 'written' in parsed) spelling = { typed, written: parsed.written };
     if ('written' in parsed) write(parsed.written);
     else form.setInvalid(place, typed, parsed.fault, field.name);
   }
@@ -106,7 +118,7 @@
   <textarea
     {...common}
     rows="1"
-    {@attach syncText(toField(remoteText ?? field.text))}
+    {@attach syncText(toField(remoteText ?? ownText))}
     readonly={readOnly}
     oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
     onpaste={(event) => attachFiles(event, event.clipboardData)}
@@ -121,7 +133,7 @@
       type="text"
       inputmode={isNumeric ? 'decimal' : undefined}
       placeholder={kind.placeholder}
-      {@attach syncText(held?.typed ?? remoteText ?? textOf(field))}
+      {@attach syncText(held?.typed ?? remoteText ?? ownText)}
       readonly={readOnly}
       oninput={(event) => writeLine(event.currentTarget.value)}
       onpaste={isNumeric ? pasteOwnCells : undefined}
@@ -132,12 +144,12 @@
         type="date"
         tabindex="-1"
         aria-hidden="true"
-        value={field.text}
+        value={field.kind === 'date' ? field.text : ''}
         oninput={(event) => writeLine(event.currentTarget.value)}
       />
       <button
         type="button"
-        aria-label={t('chooseDay', { name: visible(field.name) })}
+        aria-label={t('chooseDay', { name: label })}
         title={t('calendar')}
         data-testid="field-calendar"
         onclick={() => calendar?.showPicker()}
@@ -153,11 +165,12 @@
       role="switch"
       checked={now.written === 'true'}
       disabled={form.entry.readOnly}
-      aria-label={visible(field.name)}
+      aria-label={label}
+      aria-describedby={common['aria-describedby']}
       data-testid="field-value"
       onchange={toggle}
     />
-    <span aria-hidden="true">{kind.format(now.written)}</span>
+    <span aria-hidden="true">{now.kind === 'boolean' ? kind.format(now.written) : ''}</span>
   </label>
 {:else if kind.control === 'none'}
   <p class="empty">{t('emptyField')}</p>
@@ -171,7 +184,7 @@
     readonly={readOnly}
     oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
 {/if}
-<RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.field && textOf(mark.field), hasFocus)} />
+<RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.field && inputOf(mark.field), hasFocus)} />
 
 <style>
   textarea,

@@ -1,16 +1,19 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { FormPlace } from '../../forms/places.ts';
+  import type { Entry } from '../entry.svelte.ts';
   import type { Form } from '../form.svelte.ts';
   import { undoCommandOf } from '../../../ui/undo-command.ts';
   import BlankForm from './BlankForm.svelte';
   import ChecklistForm from './ChecklistForm.svelte';
-  import RecordForm from './RecordForm.svelte';
+  import FolderRecord from './columns/FolderRecord.svelte';
 
   interface Props {
     form: Form;
+    entry: Entry;
   }
-  let { form }: Props = $props();
+  let { form, entry }: Props = $props();
+  const bucket = $derived(entry.bucket);
   let area = $state<HTMLElement>();
   let cursor = $state.raw<Cursor | null>(null);
 
@@ -101,7 +104,7 @@
     {#if form.shape?.form === 'checklist'}
       <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} />
     {:else if form.shape?.form === 'record'}
-      <RecordForm {form} fields={form.shape.fields} />
+      {#key bucket}<FolderRecord {form} {entry} fields={form.shape.fields} />{/key}
     {:else}
       <BlankForm {form} />
     {/if}

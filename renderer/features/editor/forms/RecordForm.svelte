@@ -9,6 +9,8 @@
   import type { Form } from '../form.svelte.ts';
   import { notify } from '../../../ui/notices.ts';
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
+  import ColumnRow from './columns/ColumnRow.svelte';
+  import { columnKey, type DeclaredRecord } from './columns/declared-record.svelte.ts';
   import FieldAdder from './FieldAdder.svelte';
   import FieldRow from './FieldRow.svelte';
   import { t } from './messages.ts';
@@ -18,14 +20,20 @@
     fields: readonly RecordField[];
     /** A heading for fields that are only part of the value. Absent for a whole record. */
     title?: string;
+    /** The folder's declared columns. Absent for fields that are only part of the value. */
+    record?: DeclaredRecord;
   }
-  let { form, fields, title }: Props = $props();
+  let { form, fields: allFields, title, record }: Props = $props();
 
   const app = getApp();
   const typedAhead = getTypedAhead();
   let rows = $state<HTMLElement>();
-  const shown = $derived(form.shownFields(fields));
-  const names = $derived(fields.map(({ name }) => name));
+  const columns = $derived(record?.columns ?? []);
+  /** Includes deleted columns, whose fields stay in the record but are not shown. */
+  const declared = $derived(new Set(record?.schema.columns.map(({ field }) => field)));
+  const fields = $derived(allFields.filter(({ name }) => !declared.has(name)));
+  const shown = $derived(form.shownFields(fields).filter(({ name }) => !declared.has(name)));
+  const names = $derived([...declared, ...fields.map(({ name }) => name)]);
   /** The name of the focused field, if a teammate has removed it. */
   const removed = $derived(
     shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name,
@@ -41,7 +49,8 @@
    * The first text field. It receives the text that was typed before the form loaded, which a date or a number could
    * not hold.
    */
-  const firstTextField = $derived(fields.find(({ kind }) => kind === 'text')?.name);
+  const firstTextField = $derived(
+ columns.find(({ kind }) => kind === 'text')?.field ?? fields.find(({ kind }) => kind === 'text')?.name);
   onMount(() => {
     const ahead = firstTextField === undefined || title !== undefined ? null : typedAhead.take(form.entry);
     if (firstTextField !== undefined && ahead !== null)
@@ -49,7 +58,8 @@
   });
 
   $effect(() => {
-    for (const { field, typed } of form.restoreInvalid(shown))
+    const inputs = [...columns.map(({ field }) => ({ name: field, key: columnKey(field) })), ...shown];
+    for (const { field, typed } of form.restoreInvalid(inputs))
       notify('info', t('inputLost', { input: visibleText(typed), name: visible(field) }));
   });
 
@@ -77,13 +87,18 @@
 <section aria-label={title ?? t('record')} data-testid="record">
   {#if title !== undefined}<h3>{title}</h3>{/if}
   <div bind:this={rows}>
+    {#if record !== undefined}
+      {#each columns as spec (spec.field)}
+        <ColumnRow {form} {record} {spec} stored={allFields.find(({ name }) => name === spec.field)} />
+      {/each}
+    {/if}
     {#each shown as field, index (field.key)}
       <FieldRow
         {form}
         {field}
         isRemoved={field.name === removed}
         others={names.filter((name) => name !== field.name)}
-        onRemoved={() => void focusPlace(index)}
+        onRemoved={() => void focusPlace(columns.length + index)}
         onKind={() => void focusField(field.name)}
       />
     {/each}
@@ -95,14 +110,14 @@
       <span class="theirs">{visibleText(textOf(field))}</span>
     </p>
   {/each}
-  {#if fields.length === 0}
+  {#if fields.length + columns.length === 0}
     <p class="hint">{t('recordHint')}</p>
   {/if}
   {#if !form.entry.readOnly}
     <FieldAdder
       {form}
       {names}
-      isFirst={fields.length === 0}
+      isFirst={fields.length + columns.length === 0}
       isNext={firstTextField === undefined && title === undefined}
       onAdded={(name) => void focusField(name)}
     />

@@ -74,6 +74,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'members',
     'mergeItself',
     'merging',
+    'movements',
     'patch',
     'placement',
     'put',

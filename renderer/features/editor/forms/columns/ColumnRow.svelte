@@ -1,0 +1,190 @@
+<script lang="ts">
+  /** A declared column in the record's form. A missing field is shown as empty, and only an edit adds it. */
+  import { TriangleAlert } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import type { ColumnSpec } from '../../../../../main/contract/index.ts';
+  import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
+  import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
+  import { textOf, type FieldKind, type ParsedInput, type RecordField } from '../../../../../main/shared/fields/record.ts';
+  import { visible, visibleText } from '../../../../../main/shared/visible.ts';
+  import { getApp } from '../../../../context/app.svelte.ts';
+  import { colorOf } from '../../../../ui/hue.ts';
+  import PeopleHere from '../../../../ui/PeopleHere.svelte';
+  import type { Form } from '../../form.svelte.ts';
+  import FieldValue from '../FieldValue.svelte';
+  import { t } from '../messages.ts';
+  import CountValue from './CountValue.svelte';
+  import { columnKey, type DeclaredRecord } from './declared-record.svelte.ts';
+  import FormulaResult from './FormulaResult.svelte';
+  import PickedValue from './PickedValue.svelte';
+  import { isRecordId } from '../../../../../main/shared/record-id.ts';
+
+  interface Props {
+    form: Form;
+    record: DeclaredRecord;
+    spec: ColumnSpec;
+    stored: RecordField | undefined;
+  }
+  let { form, record, spec, stored }: Props = $props();
+
+  const app = getApp();
+  const id = $props.id();
+  const type = $derived(typeOf(spec));
+  const field = $derived<RecordField>(stored ?? { name: spec.field, written: 'null', kind: 'empty', text: '' });
+  const written = $derived(field.written);
+  const value = $derived<unknown>(JSON.parse(written));
+  const people = $derived(app.othersAmong(form.marks.fields.get(spec.field)?.here ?? []));
+  // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
+  const place = $derived(`value of ${columnKey(spec.field)}`);
+  const held = $derived(form.invalidAt(place));
+  const fits = $derived(
+    spec.kind === 'formula' || (spec.kind === 'link' && typeof value === 'string' && value !== '' ? isRecordId(value) : type.fits(value)),
+  );
+
+  /** The kind whose control edits the value. An input would alter a list, an object or control characters. */
+  const shown = $derived.by((): FieldKind => {
+    if (type.control === 'switch') return 'boolean';
+    if (type.control === 'calendar') return 'date';
+    if (type.filter === 'numbers') return 'number';
+    return field.kind === 'json' ? 'json' : 'text';
+  });
+  /** The table's spelling of a number or date. It names the currency, and shows how a typed date was read. */
+  const formatted = $derived.by(() => {
+    const text = fits && (shown === 'date' || shown === 'number') ? type.format(value) : '';
+    return text === toInput(field) || held !== undefined ? '' : text;
+  });
+
+  /** A number keeps its stored digits, which a double may not hold. */
+  function toInput(of: RecordField): string {
+    if (of.kind === 'empty') return '';
+    return of.kind === 'number' && shown === 'number' ? of.written.replace('.', systemNotation().decimalMark) : textOf(of);
+  }
+
+  function parse(typed: string): ParsedInput {
+    const parsed = type.parse(typed, systemNotation());
+    return parsed === undefined ? { fault: type.misfit() } : { written: parsed };
+  }
+
+  /** A column of another kind has another input, which could not correct the held text. */
+  const kind = $derived(spec.kind);
+  let kindBefore: string | undefined;
+  $effect(() => {
+    if (kindBefore !== undefined && kind !== kindBefore) untrack(() => form.clearInvalid(place));
+    kindBefore = kind;
+  });
+</script>
+
+<div
+  class={['row', { others: people.length > 0 }]}
+  style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
+  role="group"
+  aria-labelledby={`${id}-label`}
+  data-field={spec.field}
+  data-kind={spec.kind}
+  data-testid="column-field"
+>
+  <span class="who"><PeopleHere names={people} /></span>
+  <span id={`${id}-label`} class="label" data-testid="column-label">{visible(spec.label)}</span>
+  <div class="value">
+    {#if spec.kind === 'formula'}
+      <FormulaResult {record} {spec} />
+    {:else if spec.kind === 'count'}
+      <CountValue {form} {record} {spec} {place} {fits} text={toInput(field)} {parse} whyId={`${id}-why`} />
+    {:else if type.control === 'picker'}
+      <PickedValue {form} {record} {spec} {value} {place} {fits} whyId={`${id}-why`} />
+    {:else}
+      <FieldValue
+        {form}
+        field={{ ...field, key: columnKey(spec.field), shown }}
+        isRemoved={false}
+        {place}
+        whyId={`${id}-why`}
+        column={{ label: spec.label, parse, toInput }}
+      />
+      {#if formatted !== ''}<span class="formatted" data-testid="column-formatted">{formatted}</span>{/if}
+    {/if}
+    <div id={`${id}-why`} class="why">
+      {#if held !== undefined}
+        <p class="invalid" role="alert">{held.why}</p>
+      {:else if !fits}
+        <p class="misfit" data-testid="column-misfit">
+          <TriangleAlert size={14} aria-hidden="true" />
+          {type.control === 'switch'
+            ? t('misfitValue', { reason: type.misfit(), value: visibleText(textOf(field)) })
+            : t('misfit', { reason: type.misfit() })}
+        </p>
+      {/if}
+    </div>
+  </div>
+</div>
+
+<style>
+  .row {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(7rem, 11rem) minmax(0, 1fr);
+    gap: var(--space-2);
+    align-items: start;
+    padding: 0.3125rem 0.25rem;
+    border-radius: var(--radius-m);
+  }
+  .row:hover,
+  .row:focus-within {
+    background: var(--surface-hover);
+  }
+  .who {
+    position: absolute;
+    display: flex;
+    top: 0.75rem;
+    right: 100%;
+  }
+  .label {
+    display: flex;
+    align-items: center;
+    min-height: var(--control-height);
+    padding-left: 0.4375rem;
+    color: var(--text-muted);
+    font-weight: var(--weight-medium);
+    overflow-wrap: anywhere;
+  }
+  .value {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    column-gap: var(--space-3);
+  }
+  .value > :global(:is(p, [data-testid='field-picture'])),
+  .why {
+    flex-basis: 100%;
+  }
+  .others .value :global([data-testid='field-value']) {
+    box-shadow: 0 0 0 2px var(--ink);
+  }
+  .formatted {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  p {
+    padding: var(--space-1) 0 0 var(--space-1);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  p :global(svg) {
+    vertical-align: -0.125rem;
+  }
+  .invalid {
+    color: var(--danger);
+  }
+  .misfit {
+    color: var(--warn);
+  }
+  @container (max-width: 34rem) {
+    .row {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+    }
+    .label {
+      min-height: 1.75rem;
+    }
+  }
+</style>

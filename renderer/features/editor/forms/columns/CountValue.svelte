@@ -1,0 +1,173 @@
+<script lang="ts">
+  /** A count. Its buttons make movements, and a typed number is a stocktaking. */
+  import { Minus, Plus } from '@lucide/svelte';
+  import type { ColumnSpec } from '../../../../../main/contract/index.ts';
+  import { withField, type ParsedInput } from '../../../../../main/shared/fields/record.ts';
+  import { visible } from '../../../../../main/shared/visible.ts';
+  import { messageOf } from '../../../../client/client.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import { pasteOwnCells } from '../../../../ui/clipboard-cells.ts';
+  import { notify } from '../../../../ui/notices.ts';
+  import { undoCommandOf } from '../../../../ui/undo-command.ts';
+  import type { Form } from '../../form.svelte.ts';
+  import { t } from '../messages.ts';
+  import { syncText } from '../sync-text.ts';
+  import type { DeclaredRecord } from './declared-record.svelte.ts';
+
+  interface Props {
+    form: Form;
+    record: DeclaredRecord;
+    spec: ColumnSpec;
+    /** The stored value as the input shows it. */
+    text: string;
+    fits: boolean;
+    place: string;
+    whyId: string;
+    parse: (typed: string) => ParsedInput;
+  }
+  let { form, record, spec, text, fits, place, whyId, parse }: Props = $props();
+
+  const id = $props.id();
+  const name = $derived(visible(spec.label));
+  const held = $derived(form.invalidAt(place));
+  /** While another version awaits the user's decision, the form could not show the result of a movement. */
+  const isBlocked = $derived(form.entry.readOnly || !fits || held !== undefined || record.entry.remoteVersion !== null);
+  /** A number that is being typed. It stays out of the record, where the 1 of 120 would be saved as a stocktaking. */
+  let typed = $state<string>();
+  let amount = $state('');
+  let amountInput = $state<HTMLInputElement>();
+  let isAmountInvalid = $state(false);
+
+  function oninput(input: string): void {
+    typed = input;
+    form.clearInvalid(place);
+  }
+
+  function takeStock(): void {
+    if (typed === undefined) return;
+    const [input, parsed, { field }] = [typed, parse(typed), spec];
+    typed = undefined;
+    if ('fault' in parsed) form.setInvalid(place, input, parsed.fault, field);
+    else form.editAndSave(place, (source) => withField(source, field, parsed.written));
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (typed === undefined || event.isComposing) return;
+    if (event.key === 'Enter' || ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 's')) takeStock();
+    else if (event.key === 'Escape' || undoCommandOf(event) === 'undo') {
+      event.preventDefault();
+      typed = undefined;
+    }
+  }
+
+  async function move(by: string): Promise<void> {
+    takeStock();
+    const label = name;
+    try {
+      if (await record.counts.add(spec.field, by)) form.announcement = t('countIs', { name: label, count: text });
+      else notify('error', t('countUnsaved'));
+    } catch (error) {
+      notify('error', t('countFailed', { name: label, reason: messageOf(error) }));
+    }
+  }
+
+  function moveAmount(sign: '-' | ''): void {
+    const parsed = parse(amount);
+    isAmountInvalid = !('written' in parsed && Number(parsed.written) > 0);
+    if (isAmountInvalid || 'fault' in parsed) return amountInput?.focus();
+    amount = '';
+    void move(sign + parsed.written);
+  }
+</script>
+
+<div class="count">
+  <div class="stepper">
+    <Button disabled={isBlocked} aria-label={t('takeOne', { name })} data-testid="count-take" onclick={() => void move('-1')}>
+      <Minus aria-hidden="true" />
+    </Button>
+    <input
+      type="text"
+      inputmode="decimal"
+      placeholder="0"
+      readonly={form.entry.readOnly}
+      aria-label={name}
+      aria-invalid={held !== undefined}
+      aria-describedby={`${id}-hint ${whyId}`}
+      autocomplete="off"
+      data-testid="field-value"
+      {@attach syncText(typed ?? held?.typed ?? text)}
+      oninput={(event) => oninput(event.currentTarget.value)}
+      onblur={takeStock}
+      onpaste={pasteOwnCells}
+      {onkeydown}
+    />
+    <Button disabled={isBlocked} aria-label={t('addOne', { name })} data-testid="count-add" onclick={() => void move('1')}>
+      <Plus aria-hidden="true" />
+    </Button>
+  </div>
+  <!-- As a form, it keeps the input's own undo. Enter does not submit, because it would have to guess the sign. -->
+  <form onsubmit={(event) => event.preventDefault()}>
+    <input
+      bind:this={amountInput}
+      bind:value={amount}
+      type="text"
+      inputmode="decimal"
+      placeholder={t('amount')}
+      disabled={isBlocked}
+      aria-label={t('amountFor', { name })}
+      aria-invalid={isAmountInvalid}
+      autocomplete="off"
+      data-testid="count-amount"
+      oninput={() => (isAmountInvalid = false)}
+      onblur={() => (isAmountInvalid = false)}
+    />
+    <Button disabled={isBlocked} data-testid="count-take-amount" onclick={() => moveAmount('-')}>{t('take')}</Button>
+    <Button disabled={isBlocked} data-testid="count-add-amount" onclick={() => moveAmount('')}>{t('add')}</Button>
+  </form>
+</div>
+{#if isAmountInvalid}<p class="invalid" role="alert">{t('amountInvalid')}</p>{/if}
+<p id={`${id}-hint`} hidden={typed === undefined}>{t('stocktakingHint')}</p>
+
+<style>
+  .count {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-5);
+  }
+  .stepper,
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
+  }
+  input {
+    width: 5.5rem;
+    height: var(--control-height);
+    padding: 0 0.625rem;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-variant-numeric: tabular-nums;
+  }
+  .stepper input {
+    font-weight: var(--weight-strong);
+    text-align: center;
+  }
+  input::placeholder {
+    color: var(--text-faint);
+  }
+  input:hover {
+    border-color: var(--line-strong);
+  }
+  input[aria-invalid='true'] {
+    border-color: var(--danger);
+  }
+  p {
+    padding: var(--space-1) 0 0 var(--space-1);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .invalid {
+    color: var(--danger);
+  }
+</style>
