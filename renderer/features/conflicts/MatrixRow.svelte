@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import { getMerge } from './merge.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
   import ResultEdit from './ResultEdit.svelte';
@@ -14,12 +15,13 @@
   }
   let { decision }: Props = $props();
   const merge = getMerge();
+  const labels = getFieldLabels();
 
   const mark = $derived(merge.markOf(decision));
   const focused = $derived(merge.focused === decision.id);
   const tabindex = $derived(focused ? 0 : -1);
   const editable = $derived(decision.kind !== 'whole' && merge.phase === 'merging');
-  const parts = $derived(decision.label.split(' › '));
+  const parts = $derived(labels.path(decision.label).split(' › '));
   const result = $derived(merge.cellOf(decision));
 </script>
 

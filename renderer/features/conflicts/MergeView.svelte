@@ -5,6 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../columns/field-labels.ts';
   import { Merge, setMerge } from './merge.svelte.ts';
   import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
   import MergeBanners from './MergeBanners.svelte';
@@ -39,6 +40,7 @@
       ),
   );
   setMerge(merge);
+  provideFieldLabels(app, untrack(() => bucket));
 
   /** The combined width of the field and result columns. */
   const BESIDE_PX = 360;

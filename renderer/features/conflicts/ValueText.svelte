@@ -3,6 +3,7 @@
   import type { Cell } from '../../../main/shared/merge/decision.ts';
   import { wordDiff, type Part } from '../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import { showCell } from './labels.ts';
   import { t } from './messages.ts';
 
@@ -15,9 +16,10 @@
   let { cell, against, absentWords }: Props = $props();
 
   const CHARS_MAX = 20_000;
-  const whole = $derived(showCell(cell));
+  const labels = getFieldLabels();
+  const whole = $derived(labels.value(showCell(cell)));
   const text = $derived(whole.slice(0, CHARS_MAX));
-  const parts = $derived(partsOf(against?.is === 'value' ? showCell(against).slice(0, CHARS_MAX) : undefined));
+  const parts = $derived(partsOf(against?.is === 'value' ? labels.value(showCell(against)).slice(0, CHARS_MAX) : undefined));
 
   /** Numbers and booleans are highlighted whole; other values word by word. */
   function partsOf(before: string | undefined): readonly Part[] {

@@ -28,7 +28,7 @@
   const { overlays } = app;
   const NEIGHBOURS = 20;
   const UNTITLED = 'Untitled'; // eslint-disable-line ringleaf/no-bare-text -- stored as the key
-  const NO_NEIGHBOURS: { readonly record: string; readonly areRecords: boolean } = { record: '{}', areRecords: false };
+  const NO_NEIGHBOURS = { record: '{}', areRecords: false, labels: [] as readonly string[] };
 
   /** The target folder can change while this page is open. The typed title is kept. */
   const inBucket = $derived(overlays.newKeyBucket);
@@ -56,7 +56,7 @@
       (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
     ),
   );
-  const fields = $derived(kind === 'record' ? fieldsIn(neighbours.record) : []);
+  const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
 
   const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
     KeyKind,
@@ -80,11 +80,14 @@
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
     neighbours = NO_NEIGHBOURS;
     if (of === '') return;
-    const page = await app.client
-      .rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) })
-      .catch(() => null);
+    const [page, { columns }] = await Promise.all([
+      app.client.rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) }).catch(() => null),
+      app.client.schema({ bucket: of }).catch(() => ({ columns: [] })),
+    ]);
     if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
-    neighbours = { record: recordTemplate(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
+    const labels = columns.flatMap(({ label, deleted }) => (deleted === true ? [] : [label]));
+    const areRecords = labels.length > 0 || isAmongRecords(page.rows, page.others);
+    neighbours = { record: recordTemplate(page.rows, columns), areRecords, labels };
   }
 
   /** Navigating away cancels the page. Compare URLs, because a route event can arrive after the page has opened. */

@@ -1,5 +1,5 @@
 /** Builds the template for a new record from the fields of the other records in its folder. */
-import type { RecordRow } from '../../../main/contract/index.ts';
+import type { ColumnSpec, RecordRow } from '../../../main/contract/index.ts';
 import { shapeOf } from './shape.ts';
 import type { FieldKind, RecordField } from '../../../main/shared/fields/record.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
@@ -7,8 +7,14 @@ import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 /** The share of records that must have a field for the template to include it. */
 const SHARE = 0.5;
 
-/** Returns the JSON of a record with the common fields, all blank, or `{}` if there are none. */
-export function recordTemplate(rows: readonly { readonly text?: string | undefined }[]): string {
+/**
+ * Returns the JSON of a record with the common fields, all blank, or `{}` if there are none.
+ * @param declared The folder's columns. They are left out, because the form shows them without a stored value.
+ */
+export function recordTemplate(
+  rows: readonly { readonly text?: string | undefined }[],
+  declared: readonly Pick<ColumnSpec, 'field'>[] = [],
+): string {
   const records = recordsIn(rows);
   const found = new Map<string, { readonly kind: FieldKind; readonly count: number }>();
   for (const field of records.flat()) {
@@ -19,6 +25,7 @@ export function recordTemplate(rows: readonly { readonly text?: string | undefin
       count: (had?.count ?? 0) + 1,
     });
   }
+  for (const { field } of declared) found.delete(field);
   const shared = [...found].filter(([, { count }]) => count >= records.length * SHARE);
   if (shared.length === 0) return '{}';
   return `{\n${shared.map(([name, { kind }]) => `  ${JSON.stringify(name)}: ${kindNamed(kind).blank ?? 'null'}`).join(',\n')}\n}`;

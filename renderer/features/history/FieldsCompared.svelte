@@ -2,6 +2,7 @@
   /** Shows the fields in which two records differ. */
   import type { FieldDiff } from './field-diff.ts';
   import { cellOf } from '../../../main/shared/merge/decision.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import ValueText from '../conflicts/ValueText.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { t } from './messages.ts';
@@ -10,13 +11,14 @@
     diff: FieldDiff;
   }
   let { diff }: Props = $props();
+  const labels = getFieldLabels();
 </script>
 
 <ul data-testid="history-fields">
   <!-- Keyed by index, because a field's name can equal another field's path. -->
   {#each diff.fields as field, index (index)}
     <li data-testid="history-field" data-path={field.path}>
-      <p class="name">{field.path === '' ? t('wholeValue') : visible(field.path)}</p>
+      <p class="name">{field.path === '' ? t('wholeValue') : visible(labels.path(field.path))}</p>
       <div class="then"><ValueText cell={cellOf(field.before)} absentWords={t('notThere')} /></div>
       <div class="now"><ValueText cell={cellOf(field.after)} absentWords={t('removed')} /></div>
     </li>

@@ -12,6 +12,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../columns/field-labels.ts';
   import { KeyHistory } from './key-history.svelte.ts';
   import { historyPorts } from './ports.ts';
   import Comparison from './Comparison.svelte';
@@ -33,6 +34,7 @@
     () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
   );
   onDestroy(() => history.close());
+  provideFieldLabels(app, untrack(() => bucket));
 
   const { loaded } = $derived(history);
   const notes = $derived(

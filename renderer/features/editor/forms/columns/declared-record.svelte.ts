@@ -1,7 +1,9 @@
-/** The open record as its folder's declared columns describe it: values, linked records, formulas and counts. */
+/** The open record as its folder's declared columns describe it: its columns, linked records, formulas and counts. */
+import type { compileFormulas, FormulaValue } from '../../../../../main/shared/formula/formulas.ts';
 import type { App } from '../../../../context/app.svelte.ts';
 import { FolderSchema } from '../../../columns/folder-schema.svelte.ts';
 import { LinkedRecords } from '../../../columns/linked-records.svelte.ts';
+import { today } from '../../../forms/today.ts';
 import type { Entry } from '../../entry.svelte.ts';
 import { CountChanges } from './count-changes.ts';
 
@@ -13,11 +15,43 @@ export class DeclaredRecord {
 
   readonly columns = $derived.by(() => this.schema.columns.filter(({ deleted }) => deleted !== true));
 
+  readonly #app: App;
+  #compile = $state.raw<typeof compileFormulas>();
+  readonly #day = $derived.by(() => (void this.#app.clock.nowMs, today()));
+  readonly #formulas = $derived.by(() => {
+    void this.links.version;
+    const day = this.#day;
+    return this.#compile?.(this.schema.columns, {
+      columnsOf: (bucket) => this.links.columnsOf(bucket),
+      linked: (id) => this.links.get(id) ?? undefined,
+      today: () => day,
+    });
+  });
+  /** `undefined` if the text has stopped being JSON and the form is about to close. */
+  readonly #values = $derived.by(() => {
+    try {
+      return JSON.parse(this.entry.text) as Readonly<Record<string, unknown>>;
+    } catch {
+      return undefined;
+    }
+  });
+
   constructor(app: App, entry: Entry) {
+    this.#app = app;
     this.entry = entry;
     this.schema = new FolderSchema(app, entry.bucket);
     this.links = new LinkedRecords(app);
     this.counts = new CountChanges(app.client, entry);
+  }
+
+  async loadFormulas(): Promise<void> {
+    this.#compile ??= (await import('../../../../../main/shared/formula/formulas.ts')).compileFormulas;
+  }
+
+  /** `null` until the interpreter has loaded. */
+  resultOf(field: string): FormulaValue {
+    const values = this.#values;
+    return (values && this.#formulas?.valueOf(field, { key: this.entry.key, values })) ?? null;
   }
 
   close(): void {
