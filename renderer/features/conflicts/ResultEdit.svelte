@@ -7,6 +7,7 @@
   import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../ui/undo-command.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import ValueText from './ValueText.svelte';
   import { t } from './messages.ts';
 
@@ -17,6 +18,8 @@
     large?: boolean;
   }
   let { decision, tabindex = 0, large = false }: Props = $props();
+  const labels = getFieldLabels();
+  const label = $derived(labels.path(decision.label));
   const merge = getMerge();
   const id = $props.id();
 
@@ -70,7 +73,7 @@
     {rows}
     value={text}
     spellcheck="false"
-    aria-label={t(isEditedAsText(decision) ? 'resultOf' : 'resultOfAsJson', { label: decision.label })}
+    aria-label={t(isEditedAsText(decision) ? 'resultOf' : 'resultOfAsJson', { label })}
     aria-invalid={invalid}
     aria-describedby={invalid ? id : undefined}
     data-testid="result-edit"
@@ -81,7 +84,7 @@
   {#if invalid}<p {id} role="alert">{t('invalidJson')}</p>{/if}
 {:else}
   <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
-    <span class="visually-hidden">{t('editResult', { label: decision.label })}</span>
+    <span class="visually-hidden">{t('editResult', { label })}</span>
     <span class="shown">
       {#if cell === undefined}
         <span class="open">{invalid ? t('resultInvalid') : t('resultOpen')}</span>

@@ -25,3 +25,8 @@ test('WN-162 a new key is a record only if most others are', () => {
   assert.equal(isAmongRecords(rows({ a: 1 }, { a: 2 }), 2), false);
   assert.equal(isAmongRecords(rows({ a: 1 }), 0), false);
 });
+
+test('FM-18 a new record stores no value for declared columns', () => {
+  const found = recordTemplate(rows({ stock: 1, room: 'A' }, { stock: 2, room: 'B' }), [{ field: 'stock' }]);
+  assert.deepEqual(fieldsIn(found), ['room']);
+});
