@@ -83,7 +83,7 @@ test('FM-13 FM-14 FM-15 the form shows every column, and only edits change the r
 test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by keyboard', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
-  await runCommand(page, 'New record');
+  await page.getByTestId('new-key').first().click();
   await page.getByTestId('new-key-fields').getByText('Note, In stock, Price').waitFor();
   await page.getByTestId('new-key-name').fill('Seal');
   await page.keyboard.press('Enter');

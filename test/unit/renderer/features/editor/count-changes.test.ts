@@ -14,7 +14,7 @@ function setUp(text: string, failures = 0) {
   const name = { bucket: 'parts', key: 'Bearing' };
   const entry = { ...name, text, savedText: '{"n": 10}', isNew: false, save: done, refresh: done, settle: async () => false };
   const patch = async (params: Params<'patch'>) => {
-    if (sent.push(params) <= failures) throw new CallError({ code: 'ENGINE_UNREACHABLE', message: 'lost' });
+    if (sent.push(params) <= failures) throw new CallError('ENGINE_UNREACHABLE', 'lost');
     return { applied: [], text: null, context: '' };
   };
   return { sent, counts: new CountChanges({ patch }, entry) };
