@@ -6,7 +6,7 @@ import { soon } from '../cluster/member-harness.ts';
 import { answered, writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { pathOf, writeApart } from './apart.ts';
-import { assertAccessible, assertUsable, close, goTo, runCommand } from './browser.ts';
+import { assertAccessible, assertUsable, close, goTo } from './browser.ts';
 import { LinkGate } from './link-gate.ts';
 import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
@@ -146,7 +146,7 @@ test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by key
 
   await goTo(page, '#/keys/parts/Seal');
   await input(page, 'from').waitFor();
-  await runCommand(page, 'History');
+  await page.keyboard.press('Control+h');
   await page.getByTestId('history-save').filter({ hasText: /Supplier.*Gebrüder Müller/ }).waitFor();
   await close(opened);
 });
@@ -212,9 +212,8 @@ test('FM-19 FM-20 two people each take one while one of them types in another fi
 });
 
 test('FM-22 FM-21 a short name is readable beside its conflict, and the merge view shows labels', TIMEOUT, async () => {
-  await write('Nut', '{"n": 1}', 'bolts');
   await configure('/v1/buckets/bolts/columns', { columns: [{ field: 'n', label: 'Thread', kind: 'number' }] });
-  await write('M4', '{"n": 1}', 'bolts');
+  for (const key of ['M3', 'M4', 'M5', 'M6']) await write(key, '{"n": 1}', 'bolts');
   const opened = await stage.open('#/keys/bolts');
   const { page } = opened;
   await page.getByTestId('record').nth(1).waitFor();

@@ -113,7 +113,7 @@ export default {
     templateGone: 'Diese Vorlage gibt es nicht mehr.',
     templateFailed: 'Die Vorlage konnte nicht gelesen werden. { $reason }',
     kindLegend: 'Was soll es werden?',
-    inheritedFields: 'Mit den Feldern der anderen Einträge: { $fields }',
+    inheritedFields: 'Mit den Feldern dieses Ordners: { $fields }',
     titleTaken: '„{ $title }“ gibt es hier schon. <link>Öffnen Sie es</link> oder wählen Sie einen anderen Titel.',
     titleChanged: '„{ $wanted }“ gibt es schon, daher heißt dieser Eintrag „{ $title }“.',
     startWriting: 'Schreiben',

@@ -109,7 +109,7 @@ export const t = translator('folders', {
   templateGone: 'This template no longer exists.',
   templateFailed: 'The template could not be read. { $reason }',
   kindLegend: 'What is it?',
-  inheritedFields: 'With the fields of its neighbours: { $fields }',
+  inheritedFields: 'With the fields of this folder: { $fields }',
   titleTaken: 'There is a “{ $title }” here already. <link>Open it</link>, or give this one another title.',
   titleChanged: 'There is a “{ $wanted }” already, so this one is “{ $title }”.',
   startWriting: 'Write',

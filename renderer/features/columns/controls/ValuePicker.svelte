@@ -35,8 +35,10 @@
     /** Receives the JSON to store, or `undefined` to clear the value. */
     onPick: (written: string | undefined) => void;
     onClose: () => void;
+    /** For the `aria-controls` of the element that opened the picker. */
+    id?: string;
   }
-  let { spec, bucket, key, value, anchor, typed = '', schema, links, onPick, onClose }: Props = $props();
+  let { spec, bucket, key, value, anchor, typed = '', schema, links, onPick, onClose, id }: Props = $props();
 
   const app = getApp();
   let text = $state(untrack(() => typed));
@@ -99,6 +101,7 @@
 <Popover.Root bind:open={() => true, (next) => !next && finish()}>
   <Popover.Portal>
     <Popover.Content
+      {...id !== undefined && { id }}
       class="popover value-picker"
       role="dialog"
       aria-label={visible(spec.label)}

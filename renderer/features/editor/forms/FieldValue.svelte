@@ -132,7 +132,7 @@
       {...common}
       type="text"
       inputmode={isNumeric ? 'decimal' : undefined}
-      placeholder={kind.placeholder}
+      placeholder={column === undefined ? kind.placeholder : undefined}
       {@attach syncText(held?.typed ?? remoteText ?? ownText)}
       readonly={readOnly}
       oninput={(event) => writeLine(event.currentTarget.value)}
@@ -210,7 +210,8 @@
   }
   .line {
     position: relative;
-    max-width: 14rem;
+    width: 14rem;
+    max-width: 100%;
     font-variant-numeric: tabular-nums;
   }
   /** This invisible input only anchors the date picker. */

@@ -95,14 +95,15 @@
 </script>
 
 <div class="picked">
-  <span id={`${id}-name`} hidden>{visible(spec.label)}</span>
   <button
     bind:this={button}
     type="button"
+    role="combobox"
     disabled={entry.readOnly}
     aria-haspopup="dialog"
     aria-expanded={typed !== undefined}
-    aria-labelledby={`${id}-name ${id}-value`}
+    aria-controls={typed === undefined ? undefined : id}
+    aria-label={visible(spec.label)}
     aria-describedby={whyId}
     data-testid="field-value"
     onpointerdown={() => (wasOpen = typed !== undefined)}
@@ -110,7 +111,7 @@
     {onkeydown}
     {ondrop}
   >
-    <span id={`${id}-value`} class="shown">
+    <span class="shown">
       {#if isEmptyValue(value)}
         <span class="faint">{t('choose')}</span>
       {:else if isLink}
@@ -144,6 +145,7 @@
 {#if spec.kind === 'file'}<FieldPicture {text} record={entry} />{/if}
 {#if typed !== undefined && button && !entry.readOnly}
   <ValuePicker
+    {id}
     {spec}
     bucket={entry.bucket}
     key={entry.key}

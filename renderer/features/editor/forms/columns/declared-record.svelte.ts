@@ -1,5 +1,6 @@
 /** The open record as its folder's declared columns describe it: its columns, linked records, formulas and counts. */
-import type { compileFormulas, FormulaValue } from '../../../../../main/shared/formula/formulas.ts';
+import type { FormulaValue } from '../../../../../main/shared/formula/formula-error.ts';
+import type { compileFormulas } from '../../../../../main/shared/formula/formulas.ts';
 import type { App } from '../../../../context/app.svelte.ts';
 import { FolderSchema } from '../../../columns/folder-schema.svelte.ts';
 import { LinkedRecords } from '../../../columns/linked-records.svelte.ts';
