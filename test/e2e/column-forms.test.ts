@@ -30,7 +30,9 @@ const COLUMNS = [
 const stage = setStage(2, async () => {
   for (const bucket of ['parts', 'suppliers']) {
     await configure(`/v1/buckets/${bucket}`, { n: 'all', merging: 'auto' });
-    await soon(async () => assert.equal((await stage.member(1).ask('GET', `/v1/buckets/${bucket}`)).json().merging, 'auto'));
+    await soon(async () =>
+      assert.equal((await stage.member(1).ask('GET', `/v1/buckets/${bucket}`)).json().merging, 'auto'),
+    );
   }
   await configure('/v1/buckets/parts/columns', { columns: COLUMNS });
   for (const name of ['Acme Tools', 'Gebrüder Müller']) await write(name, '{}', 'suppliers');
@@ -115,7 +117,10 @@ test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by key
   await pick('from', 'muller');
   await input(page, 'from').getByText('Gebrüder Müller').waitFor();
   await input(page, 'sheet').press('Enter');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('picker-file').press('Enter')]);
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByTestId('picker-file').press('Enter'),
+  ]);
   await chooser.setFiles({ name: 'seal data.txt', mimeType: 'text/plain', buffer: Buffer.from('NBR 70') });
 
   await soon(async () => {
@@ -147,7 +152,10 @@ test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by key
   await goTo(page, '#/keys/parts/Seal');
   await input(page, 'from').waitFor();
   await page.keyboard.press('Control+h');
-  await page.getByTestId('history-save').filter({ hasText: /Supplier.*Gebrüder Müller/ }).waitFor();
+  await page
+    .getByTestId('history-save')
+    .filter({ hasText: /Supplier.*Gebrüder Müller/ })
+    .waitFor();
   await close(opened);
 });
 
@@ -213,12 +221,18 @@ test('FM-19 FM-20 two people each take one while one of them types in another fi
 
 test('FM-22 FM-21 a short name is readable beside its conflict, and the merge view shows labels', TIMEOUT, async () => {
   await configure('/v1/buckets/bolts/columns', { columns: [{ field: 'n', label: 'Thread', kind: 'number' }] });
-  for (const key of ['M3', 'M4', 'M5', 'M6']) await write(key, '{"n": 1}', 'bolts');
+  for (let size = 1; size <= 10; size += 1) await write(`M${size}`, '{"n": 1}', 'bolts');
   const opened = await stage.open('#/keys/bolts');
   const { page } = opened;
   await page.getByTestId('record').nth(1).waitFor();
   const versions = ['{"n": 2}', '{"n": 3}'];
-  await writeApart(stage.members, { bucket: 'bolts', key: 'Bolt M8', contentType: 'application/json', base: '{"n": 1}', versions });
+  await writeApart(stage.members, {
+    bucket: 'bolts',
+    key: 'Bolt M8',
+    contentType: 'application/json',
+    base: '{"n": 1}',
+    versions,
+  });
   const cell = page.getByRole('rowheader').filter({ has: page.getByTestId('record-conflict') });
   const overflow = (): Promise<number[]> =>
     cell.evaluate((one) => [one, ...one.children].map((part) => part.scrollWidth - part.clientWidth));

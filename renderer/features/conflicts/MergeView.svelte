@@ -40,7 +40,10 @@
       ),
   );
   setMerge(merge);
-  provideFieldLabels(app, untrack(() => bucket));
+  provideFieldLabels(
+    app,
+    untrack(() => bucket),
+  );
 
   /** The combined width of the field and result columns. */
   const BESIDE_PX = 360;

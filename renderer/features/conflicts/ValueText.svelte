@@ -19,7 +19,9 @@
   const labels = getFieldLabels();
   const whole = $derived(labels.value(showCell(cell)));
   const text = $derived(whole.slice(0, CHARS_MAX));
-  const parts = $derived(partsOf(against?.is === 'value' ? labels.value(showCell(against)).slice(0, CHARS_MAX) : undefined));
+  const parts = $derived(
+    partsOf(against?.is === 'value' ? labels.value(showCell(against)).slice(0, CHARS_MAX) : undefined),
+  );
 
   /** Numbers and booleans are highlighted whole; other values word by word. */
   function partsOf(before: string | undefined): readonly Part[] {

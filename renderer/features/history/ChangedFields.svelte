@@ -16,7 +16,8 @@
   const SHOWN_MAX = 6;
   const more = $derived(save.fields.length + save.cut - SHOWN_MAX);
   const labels = getFieldLabels();
-  const textOf = (value: Json | undefined): string => visibleText(formatValue(typeof value === 'string' ? labels.value(value) : value));
+  const textOf = (value: Json | undefined): string =>
+    visibleText(formatValue(typeof value === 'string' ? labels.value(value) : value));
 </script>
 
 <ul data-testid="history-save">

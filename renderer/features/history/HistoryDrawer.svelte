@@ -34,7 +34,10 @@
     () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
   );
   onDestroy(() => history.close());
-  provideFieldLabels(app, untrack(() => bucket));
+  provideFieldLabels(
+    app,
+    untrack(() => bucket),
+  );
 
   const { loaded } = $derived(history);
   const notes = $derived(

@@ -53,7 +53,9 @@
   const options = $derived.by(() => {
     const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
     if (spec.kind !== 'person') return optionsAmong([...(column.choices ?? []), ...stored], text);
-    const people = app.members.flatMap(({ person, status }) => (person === null || status === 'left' || status === 'removed' ? [] : [person]));
+    const people = app.members.flatMap(({ person, status }) =>
+      person === null || status === 'left' || status === 'removed' ? [] : [person],
+    );
     return peopleAmong([...people, ...stored].toSorted(compareNames), { name: self, me: t('me') }, text);
   });
 

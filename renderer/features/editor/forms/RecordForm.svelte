@@ -50,7 +50,8 @@
    * not hold.
    */
   const firstTextField = $derived(
- columns.find(({ kind }) => kind === 'text')?.field ?? fields.find(({ kind }) => kind === 'text')?.name);
+    columns.find(({ kind }) => kind === 'text')?.field ?? fields.find(({ kind }) => kind === 'text')?.name,
+  );
   onMount(() => {
     const ahead = firstTextField === undefined || title !== undefined ? null : typedAhead.take(form.entry);
     if (firstTextField !== undefined && ahead !== null)

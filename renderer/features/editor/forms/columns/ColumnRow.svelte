@@ -5,7 +5,12 @@
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
   import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
-  import { textOf, type FieldKind, type ParsedInput, type RecordField } from '../../../../../main/shared/fields/record.ts';
+  import {
+    textOf,
+    type FieldKind,
+    type ParsedInput,
+    type RecordField,
+  } from '../../../../../main/shared/fields/record.ts';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import { colorOf } from '../../../../ui/hue.ts';
@@ -38,7 +43,8 @@
   const place = $derived(`value of ${columnKey(spec.field)}`);
   const held = $derived(form.invalidAt(place));
   const fits = $derived(
-    spec.kind === 'formula' || (spec.kind === 'link' && typeof value === 'string' && value !== '' ? isRecordId(value) : type.fits(value)),
+    spec.kind === 'formula' ||
+      (spec.kind === 'link' && typeof value === 'string' && value !== '' ? isRecordId(value) : type.fits(value)),
   );
 
   /** The kind whose control edits the value. An input would alter a list, an object or control characters. */
@@ -57,7 +63,9 @@
   /** A number keeps its stored digits, which a double may not hold. */
   function toInput(of: RecordField): string {
     if (of.kind === 'empty') return '';
-    return of.kind === 'number' && shown === 'number' ? of.written.replace('.', systemNotation().decimalMark) : textOf(of);
+    return of.kind === 'number' && shown === 'number'
+      ? of.written.replace('.', systemNotation().decimalMark)
+      : textOf(of);
   }
 
   function parse(typed: string): ParsedInput {

@@ -82,7 +82,12 @@
 
 <div class="count">
   <div class="stepper">
-    <Button disabled={isBlocked} aria-label={t('takeOne', { name })} data-testid="count-take" onclick={() => void move('-1')}>
+    <Button
+      disabled={isBlocked}
+      aria-label={t('takeOne', { name })}
+      data-testid="count-take"
+      onclick={() => void move('-1')}
+    >
       <Minus aria-hidden="true" />
     </Button>
     <input
@@ -101,7 +106,12 @@
       onpaste={pasteOwnCells}
       {onkeydown}
     />
-    <Button disabled={isBlocked} aria-label={t('addOne', { name })} data-testid="count-add" onclick={() => void move('1')}>
+    <Button
+      disabled={isBlocked}
+      aria-label={t('addOne', { name })}
+      data-testid="count-add"
+      onclick={() => void move('1')}
+    >
       <Plus aria-hidden="true" />
     </Button>
   </div>

@@ -29,7 +29,9 @@
 
   const refresh = oneAtATime(async () => {
     // After a failure the list stays as it is until the next refresh.
-    const answer = await app.client.movements({ bucket: entry.bucket, key: entry.key, limit: limit + 1 }).catch(() => null);
+    const answer = await app.client
+      .movements({ bucket: entry.bucket, key: entry.key, limit: limit + 1 })
+      .catch(() => null);
     if (answer !== null) movements = answer.movements;
   });
 

@@ -136,7 +136,11 @@
     </a>
   {/if}
   {#each files as file, index (index)}
-    <IconButton label={t('openLinked', { name: visible(fileNameOf(file)) })} data-testid="field-open" onclick={() => void open(file)}>
+    <IconButton
+      label={t('openLinked', { name: visible(fileNameOf(file)) })}
+      data-testid="field-open"
+      onclick={() => void open(file)}
+    >
       <ArrowUpRight />
     </IconButton>
   {/each}

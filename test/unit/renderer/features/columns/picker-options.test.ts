@@ -2,7 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyRow, SearchHit } from '../../../../../main/contract/index.ts';
-import { optionsAmong, peopleAmong, recordsAmong, withTicks } from '../../../../../renderer/features/columns/controls/options.ts';
+import {
+  optionsAmong,
+  peopleAmong,
+  recordsAmong,
+  withTicks,
+} from '../../../../../renderer/features/columns/controls/options.ts';
 
 test('FM-16 typing filters the choices, and offers a new one last', () => {
   const choices = ['Unused', 'Used up', 'used', 'Geöffnet'];
@@ -12,7 +17,11 @@ test('FM-16 typing filters the choices, and offers a new one last', () => {
 });
 
 test('FM-16 ticks keep what a teammate chose meanwhile, and entries that are no text', () => {
-  const ticks = new Map([['a', false], ['b', true], ['c', true]]);
+  const ticks = new Map([
+    ['a', false],
+    ['b', true],
+    ['c', true],
+  ]);
   assert.deepEqual(withTicks(['a', 7, 'theirs', 'c'], ticks), [7, 'theirs', 'c', 'b']);
   assert.deepEqual(withTicks('single', ticks), ['single', 'b', 'c']);
 });

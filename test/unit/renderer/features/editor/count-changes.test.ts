@@ -12,7 +12,15 @@ function setUp(text: string, failures = 0) {
   const sent: Params<'patch'>[] = [];
   const done = async (): Promise<void> => undefined;
   const name = { bucket: 'parts', key: 'Bearing' };
-  const entry = { ...name, text, savedText: '{"n": 10}', isNew: false, save: done, refresh: done, settle: async () => false };
+  const entry = {
+    ...name,
+    text,
+    savedText: '{"n": 10}',
+    isNew: false,
+    save: done,
+    refresh: done,
+    settle: async () => false,
+  };
   const patch = async (params: Params<'patch'>) => {
     if (sent.push(params) <= failures) throw new CallError('ENGINE_UNREACHABLE', 'lost');
     return { applied: [], text: null, context: '' };
@@ -30,5 +38,8 @@ test('FM-19 a movement whose answer was lost is repeated with its write id, and 
   const { sent, counts } = setUp('{"n": 10}', 1);
   await Promise.all([counts.add('n', '-1'), counts.add('n', '-1')]);
   const ids = sent.map(({ writeId }) => writeId);
-  assert.deepEqual(ids.map((id) => ids.indexOf(id)), [0, 0, 2]);
+  assert.deepEqual(
+    ids.map((id) => ids.indexOf(id)),
+    [0, 0, 2],
+  );
 });
