@@ -15,7 +15,7 @@
   let { table, column }: Props = $props();
 
   const isSet = $derived(table.columnFilters.has(column.name));
-  const label = $derived(t('filterColumn', { column: visible(column.name) }));
+  const label = $derived(t('filterColumn', { column: visible(column.label) }));
 </script>
 
 <Popover.Root>

@@ -6,10 +6,16 @@
   import { today } from '../forms/today.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { formatBound, parseBound, valueChoices, type ColumnFilter } from './column-filter.ts';
-  import { columnKind, type Column } from './columns.ts';
+  import {
+    filterKindOf,
+    filterValueLabel,
+    formatBound,
+    parseBound,
+    valueChoices,
+    type ColumnFilter,
+  } from './column-filter.ts';
+  import type { Column } from './columns.ts';
   import { hasWords } from './rows.ts';
-  import { kindNamed } from '../../../main/shared/fields/kinds.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -25,7 +31,7 @@
   const SEARCHED_MIN = 8;
 
   const filter = $derived(table.columnFilters.get(column.name));
-  const isDayRange = $derived(kindNamed(columnKind(table.rows, column.name)).filter === 'days');
+  const isDayRange = $derived(filterKindOf(column, table.rows) === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
   /** The bounds as typed. */
   let numbers = $state.raw({ from: '', to: '' });
@@ -39,9 +45,9 @@
   let isInvalid = $state.raw({ from: false, to: false });
 
   const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
-  const choices = $derived(isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column.name));
+  const choices = $derived(isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column));
   let query = $state('');
-  const found = $derived(choices.filter(({ words }) => hasWords(words, query)));
+  const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words), query)));
 
   function set(next: ColumnFilter | null): void {
     table.filterColumn(column.name, next);
@@ -135,7 +141,7 @@
               data-testid="filter-value"
               data-value={words}
             /><span class={['words', { empty: words === '' }]}>
-              {words === '' ? t('emptyChoice') : visible(words)}
+              {words === '' ? t('emptyChoice') : visible(filterValueLabel(words))}
             </span><span class="count">
               {count.toLocaleString()}
             </span>

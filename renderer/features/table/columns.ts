@@ -1,11 +1,14 @@
-/** The columns of a table: one per field name, in order of first appearance. */
+/** The columns of a table, and what the records reveal about their fields. */
+import type { ColumnSpec } from '../../../main/contract/index.ts';
+import type { ColumnType } from '../../../main/shared/fields/column-types.ts';
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
 import { kindNamed, type FieldKind } from '../../../main/shared/fields/kinds.ts';
 import { amountOf, decimalMarkOf } from '../../../main/shared/fields/amounts.ts';
 import { formatValue, NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
 import { t } from './messages.ts';
 
-export interface Column {
+/** A field that occurs in the records, or the records' names. */
+export interface ObservedColumn {
   /** `NAME_COLUMN`, or the name of a field. */
   readonly name: string;
   /** Numeric columns are right-aligned. */
@@ -13,6 +16,19 @@ export interface Column {
   /** Set if the column's strings are amounts. */
   readonly decimalMark?: DecimalMark;
   readonly widthPx: number;
+}
+
+type Measured = Pick<Column, 'label' | 'textOf' | 'spec'>;
+
+export interface Column extends ObservedColumn {
+  readonly label: string;
+  /** Both are set if the column is declared. */
+  readonly spec?: ColumnSpec;
+  readonly type?: ColumnType;
+  /** The stored value, the result of a formula, or the title of a linked record. */
+  readonly valueOf: (row: TableRow) => unknown;
+  /** The text that the cell shows. */
+  readonly textOf: (row: TableRow) => string;
 }
 
 /** Rendering more columns is slow. A record's form still shows all its fields. */
@@ -26,20 +42,25 @@ const CHARACTER_PX = 8.5;
 const PADDING_PX = 28;
 /** Room in the header for the sort arrow and the filter button. */
 const HEAD_PX = 80;
+/** Room in a cell for buttons and chips. */
+const CONTROLS_PX: Partial<Record<ColumnSpec['kind'], number>> = { count: 56, choice: 16, choices: 32, person: 16 };
 /** The significant digits of a sum. */
 const SUM_DIGITS = 14;
 /** The number of rows sampled for a column's kind. */
-const SAMPLE_ROWS = 100;
+export const SAMPLE_ROWS = 100;
 
-/**
- * Appends a column for each new field in `rows`. Returns the same array if there is none.
- * @param widths The widths that the user set, by column name.
- */
+/** A column whose values are read as they are stored. */
+export function undeclaredColumn(observed: ObservedColumn, label = observed.name): Column {
+  const { name } = observed;
+  if (name === NAME_COLUMN) return { ...observed, label, valueOf: ({ key }) => key, textOf: ({ key }) => key };
+  return { ...observed, label, valueOf: (row) => valueIn(row, name), textOf: (row) => formatValue(valueIn(row, name)) };
+}
+
+/** Appends a column for each new field in `rows`. Returns the same array if there is none. */
 export function withNewColumns(
-  columns: readonly Column[],
+  columns: readonly ObservedColumn[],
   rows: readonly TableRow[],
-  widths: Readonly<Record<string, number>> = {},
-): readonly Column[] {
+): readonly ObservedColumn[] {
   const known = new Set(columns.map(({ name }) => name));
   const names = new Set<string>();
   for (const row of rows) {
@@ -49,51 +70,45 @@ export function withNewColumns(
   }
   if (names.size === 0 && columns.length > 0) return columns;
   const sample = rows.slice(0, SAMPLE_ROWS);
-  const first = [{ name: NAME_COLUMN, isNumeric: false, widthPx: initialWidth(NAME_COLUMN, rows) }];
-  const added = [...names].map((name) => columnOf(name, sample, rows));
-  return [
-    ...columns,
-    ...[...(columns.length > 0 ? [] : first), ...added].map((column) => ({
-      ...column,
-      widthPx: clampWidth(widths[column.name] ?? column.widthPx),
-    })),
-  ];
+  const first = columns.length > 0 ? columns : [{ name: NAME_COLUMN, isNumeric: false, widthPx: 0 }];
+  return widenedColumns([...first, ...[...names].map((name) => columnOf(name, sample))], rows, columns.length);
 }
 
 /**
  * Widens the columns to fit these rows too.
- * @param userWidths The widths that the user set, by column name. Those columns do not change.
+ * @param from The columns before this index do not change.
  */
 export function widenedColumns(
-  columns: readonly Column[],
+  columns: readonly ObservedColumn[],
   rows: readonly TableRow[],
-  userWidths: Readonly<Record<string, number>>,
-): readonly Column[] {
-  return columns.map((column) =>
-    Object.hasOwn(userWidths, column.name)
-      ? column
-      : { ...column, widthPx: Math.max(column.widthPx, initialWidth(column.name, rows)) },
+  from = 0,
+): readonly ObservedColumn[] {
+  return columns.map((column, at) =>
+    at < from ? column : { ...column, widthPx: Math.max(column.widthPx, initialWidth(undeclaredColumn(column), rows)) },
   );
 }
 
 /** The width at which no cell of these rows is cut off. */
-export function fittingWidth(name: string, rows: readonly TableRow[]): number {
-  const cells = rows.reduce((most, row) => Math.max(most, charactersIn(row, name)), 0);
-  return clampWidth(
-    Math.max((name.length || t('name').length) * CHARACTER_PX + HEAD_PX, cells * CHARACTER_PX + PADDING_PX),
-  );
+export function fittingWidth({ label, textOf, spec }: Measured, rows: readonly TableRow[]): number {
+  const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row))), 0);
+  const headPx = (charactersIn(label) || t('name').length) * CHARACTER_PX + HEAD_PX;
+  return clampWidth(Math.max(headPx, cells * CHARACTER_PX + PADDING_PX + (CONTROLS_PX[spec?.kind ?? 'text'] ?? 0)));
+}
+
+export function initialWidth(column: Measured, rows: readonly TableRow[]): number {
+  return Math.min(INITIAL_WIDTH_MAX_PX, fittingWidth(column, rows));
 }
 
 /** Sorts the columns into the user's order. The name column stays first, and unlisted columns go last. */
-export function inUserOrder(columns: readonly Column[], places: readonly string[]): readonly Column[] {
+export function inUserOrder<C extends ObservedColumn>(columns: readonly C[], places: readonly string[]): readonly C[] {
   if (places.length === 0) return columns;
   const placeOf = new Map(places.map((name, place) => [name, place]));
-  const at = ({ name }: Column): number => (name === NAME_COLUMN ? -1 : (placeOf.get(name) ?? places.length));
+  const at = ({ name }: C): number => (name === NAME_COLUMN ? -1 : (placeOf.get(name) ?? places.length));
   return columns.toSorted((a, b) => at(a) - at(b));
 }
 
 /** The column names after moving one column to the index `to`. The name column stays first. */
-export function orderAfterMove(columns: readonly Column[], name: string, to: number): readonly string[] {
+export function orderAfterMove(columns: readonly ObservedColumn[], name: string, to: number): readonly string[] {
   const others = columns.map((column) => column.name).filter((other) => other !== name);
   return others.toSpliced(Math.max(1, to), 0, name);
 }
@@ -118,34 +133,28 @@ export function columnKind(rows: readonly TableRow[], name: string): FieldKind {
 export function sumOf(rows: readonly TableRow[], columns: readonly Column[]): number | null {
   const amounts = columns
     .filter(({ isNumeric }) => isNumeric)
-    .flatMap(({ name, decimalMark }) => rows.flatMap((row) => amountOf(valueIn(row, name), decimalMark) ?? []));
+    .flatMap(({ valueOf, decimalMark }) => rows.flatMap((row) => amountOf(valueOf(row), decimalMark) ?? []));
   // Rounds away floating-point error.
   return amounts.length === 0 ? null : Number(amounts.reduce((sum, amount) => sum + amount, 0).toPrecision(SUM_DIGITS));
 }
 
 /** @param sample The rows from which the column's kind is inferred. */
-function columnOf(name: string, sample: readonly TableRow[], rows: readonly TableRow[]): Column {
+function columnOf(name: string, sample: readonly TableRow[]): ObservedColumn {
   const cells = sample.flatMap(({ fields }) => fields.get(name) ?? []);
-  const widthPx = initialWidth(name, rows);
   const kind = columnKind(sample, name);
   const texts = cells.flatMap((field) => (field.kind === 'text' && field.text !== '' ? [field.text] : []));
   const decimalMark = kind === 'text' && texts.length > 0 ? decimalMarkOf(texts) : undefined;
   return {
     name,
     isNumeric: kindNamed(kind).filter === 'numbers' || decimalMark !== undefined,
-    widthPx,
+    widthPx: 0,
     ...(decimalMark !== undefined && { decimalMark }),
   };
-}
-
-function initialWidth(name: string, rows: readonly TableRow[]): number {
-  return Math.min(INITIAL_WIDTH_MAX_PX, fittingWidth(name, rows));
 }
 
 /** Chinese, Japanese and Korean characters, which are twice as wide as others. */
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 
-function charactersIn(row: TableRow, name: string): number {
-  const text = name === NAME_COLUMN ? row.key : formatValue(valueIn(row, name));
+function charactersIn(text: string): number {
   return text.length + (text.match(WIDE)?.length ?? 0);
 }

@@ -2,31 +2,18 @@
  * The state of a table. It loads all records of a folder page by page, then sorts and filters them locally, without
  * further requests. A record that changes remotely is fetched again and keeps its position.
  */
-import type { Api, ApiEvent, RecordPage } from '../../../main/contract/index.ts';
+import type { ApiEvent, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { passes, type ColumnFilter } from './column-filter.ts';
-import {
-  clampWidth,
-  COLUMNS_MAX,
-  fittingWidth,
-  withNewColumns,
-  inUserOrder,
-  orderAfterMove,
-  widenedColumns,
-  type Column,
-} from './columns.ts';
+import { clampWidth, fittingWidth, orderAfterMove, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
 import { withFields } from './saving/save-field.ts';
-import {
-  BY_NAME,
-  rowComparator,
-  inserted,
-  matcherOf,
-  NAME_COLUMN,
-  repeatsNames,
-  rowOf,
-  type Order,
-  type TableRow,
-} from './rows.ts';
+import { BY_NAME, matcherOf, rowOf, type Order, type TableRow } from './rows.ts';
+import { ComputedCells } from './model/computed-cells.svelte.ts';
+import { grouped, inserted, rowComparator, type RowComparator, type RowGroup } from './model/row-order.ts';
+import { TableColumns } from './model/table-columns.svelte.ts';
+import { FolderSchema, type SchemaPorts } from '../columns/folder-schema.svelte.ts';
+import { LinkedRecords, type LinkPorts } from '../columns/linked-records.svelte.ts';
+import { today } from '../forms/today.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
@@ -55,19 +42,20 @@ export interface UnsavedCell {
   readonly written: string | undefined;
 }
 
-export type TablePorts = Pick<App, 'onEvent' | 'onReconnect'> & { readonly client: Pick<Api, 'rows'> };
+export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['clock'], 'nowMs'> };
 
 export class RecordTable {
   readonly bucket: string;
+  readonly schema: FolderSchema;
+  readonly links: LinkedRecords;
+  readonly #computed: ComputedCells;
+  readonly #columns: TableColumns;
   readonly #ports: TablePorts;
   readonly #unsubscribes: readonly Unsubscribe[];
 
   /** In sort order, except that an edited row keeps its position. */
   rows = $state.raw<readonly TableRow[]>([]);
-  #allColumns = $state.raw<readonly Column[]>([]);
-  /** The column names from left to right. Empty until the user moves a column. */
-  #columnOrder = $state.raw<readonly string[]>([]);
-  order = $state.raw<Order>(BY_NAME);
+  #order = $state.raw<Order>(BY_NAME);
   #filter = $state('');
   /** Keyed by column name. */
   #columnFilters = $state.raw<ReadonlyMap<string, ColumnFilter>>(new Map());
@@ -83,20 +71,16 @@ export class RecordTable {
   /** The folder has more than `ROWS_MAX` records. */
   isTruncated = $state(false);
 
-  /**
-   * The columns worth showing: all except those that only repeat the records' names. They are in the order in which
-   * they qualified, so that a new column never pushes out one that the user may be editing.
-   */
-  #usefulColumns = $state.raw<ReadonlySet<string>>(new Set());
-  readonly columns = $derived.by(() => this.#visibleColumns());
-  readonly hiddenColumns = $derived(this.#usefulColumns.size - this.columns.length);
-  /** The heading of the name column: the field that repeats the records' names, such as "Inventory no.". */
-  readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#usefulColumns.has(name))?.name ?? t('name'));
-  readonly shown = $derived.by(() => this.#matching());
+  /** The field by which the rows are grouped. */
+  groupBy = $state<string | null>(null);
+
+  readonly #matches = $derived.by(() => this.#matching());
+  readonly #grouped = $derived.by(() => this.#grouping());
+  readonly shown = $derived(this.#grouped.rows);
+  /** Empty unless the rows are grouped. */
+  readonly groups = $derived(this.#grouped.groups);
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 
-  /** The widths that the user set, by column name. */
-  #widths: Readonly<Record<string, number>>;
   #load = 0;
   #reading: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
@@ -109,13 +93,22 @@ export class RecordTable {
   readonly #reloadMissing = oneAtATime(() => this.reload());
   readonly #takeChanges = oneAtATime(() => this.#readChanged());
 
-  constructor(ports: TablePorts, bucket: string, { widths = {}, places = [], order = BY_NAME }: ViewSettings = {}) {
+  constructor(ports: TablePorts, bucket: string, settings: ViewSettings = {}) {
     this.#ports = ports;
-    this.#widths = widths;
-    this.#columnOrder = places;
-    this.order = order;
+    this.#order = settings.order ?? BY_NAME;
     this.bucket = bucket;
-    this.#unsubscribes = [ports.onEvent((event) => this.#onEvent(event)), ports.onReconnect(() => void this.reload())];
+    this.schema = new FolderSchema(ports, bucket);
+    this.links = new LinkedRecords(ports);
+    // Reading the clock makes TODAY() follow midnight.
+    this.#computed = new ComputedCells(this.schema, this.links, () => (void ports.clock.nowMs, today()));
+    this.#columns = new TableColumns(this.schema, this.#computed, settings);
+    this.#unsubscribes = [
+      ports.onEvent((event) => this.#onEvent(event)),
+      ports.onReconnect(() => void this.reload()),
+      $effect.root(() => this.#followColumns()),
+      () => this.schema.close(),
+      () => this.links.close(),
+    ];
     void this.reload();
   }
 
@@ -146,7 +139,9 @@ export class RecordTable {
         // Requests the next page while this one is parsed.
         requested = page.next === undefined || this.isTruncated ? undefined : fetchPage(LATER_ROWS, page.next);
         requested?.catch(() => undefined);
-        const rows = await parseInSlices(page.rows);
+        // The first rows appear with their columns and formulas.
+        await this.schema.loaded.then(() => this.#computed.prepare());
+        const rows = await parseInSlices(page.rows, this.#columns.computedText);
         if (load !== this.#load) return;
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
@@ -178,11 +173,15 @@ export class RecordTable {
     return this.#columnFilters;
   }
 
+  set columnFilters(filters: ReadonlyMap<string, ColumnFilter>) {
+    this.#resetExemptions();
+    this.#columnFilters = filters;
+  }
+
   /** @param filter `null` removes the column's filter. */
   filterColumn(name: string, filter: ColumnFilter | null): void {
     const others = [...this.#columnFilters].filter(([column]) => column !== name);
-    this.#resetExemptions();
-    this.#columnFilters = new Map(filter === null ? others : [...others, [name, filter]]);
+    this.columnFilters = new Map(filter === null ? others : [...others, [name, filter]]);
   }
 
   showAll(): void {
@@ -240,23 +239,63 @@ export class RecordTable {
     else this.#settledTimer ??= setTimeout(() => this.#showSettled(), SETTLED_PAUSE_MS);
   }
 
-  sortBy(column: string): void {
-    this.order = { column, isDown: this.order.column === column && !this.order.isDown };
+  get order(): Order {
+    return this.#order;
+  }
+
+  set order(order: Order) {
+    this.#order = order;
     this.rows = this.rows.toSorted(this.#comparing());
   }
 
-  /** @param to The zero-based target index. */
+  sortBy(column: string): void {
+    this.order = { column, isDown: this.order.column === column && !this.order.isDown };
+  }
+
+  /** The columns that the grid shows. The first has the records' names. */
+  get columns(): readonly Column[] {
+    return this.#columns.visible;
+  }
+
+  /** Includes hidden columns, but not deleted ones. */
+  get allColumns(): readonly Column[] {
+    return this.#columns.all;
+  }
+
+  /** The number of columns that do not fit into a table. */
+  get hiddenColumns(): number {
+    return this.#columns.omitted;
+  }
+
+  /** The field that repeats the records' names, such as "Inventory no.", or else the name column's heading. */
+  get nameTitle(): string {
+    return this.#columns.nameField ?? t('name');
+  }
+
+  /** The columns that a view has chosen, in order. `null` shows all that are not hidden. */
+  get fields(): readonly string[] | null {
+    return this.#columns.fields;
+  }
+
+  set fields(fields: readonly string[] | null) {
+    this.#columns.fields = fields;
+  }
+
+  /** The changes that declare the undeclared columns with their present kinds and order. */
+  declare(): readonly SchemaChange[] {
+    return this.#columns.declare(this.rows);
+  }
+
+  /** Moves an undeclared column on this device. @param to The zero-based target index. */
   moveColumn(name: string, to: number): void {
-    this.#columnOrder = orderAfterMove(this.columns, name, to);
+    this.#columns.places = orderAfterMove(this.columns, name, to);
   }
 
   /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */
-  setWidth(name: string, widthPx = fittingWidth(name, this.shown)): number {
-    const wanted = clampWidth(widthPx);
-    this.#widths = { ...this.#widths, [name]: wanted };
-    this.#allColumns = this.#allColumns.map((column) =>
-      column.name === name ? { ...column, widthPx: wanted } : column,
-    );
+  setWidth(name: string, widthPx?: number): number {
+    const column = this.#columns.named(name);
+    const wanted = clampWidth(widthPx ?? (column === undefined ? 0 : fittingWidth(column, this.shown)));
+    this.#columns.setWidth(name, wanted);
     return wanted;
   }
 
@@ -304,19 +343,24 @@ export class RecordTable {
     return this.rows.filter((row) => passing(row) || exempt.has(row.key));
   }
 
-  /** @param except A column whose filter is ignored. */
+  #grouping(): { readonly rows: readonly TableRow[]; readonly groups: readonly RowGroup[] } {
+    const column = this.groupBy === null ? undefined : this.#columns.named(this.groupBy);
+    if (column === undefined) return { rows: this.#matches, groups: [] };
+    return grouped(this.#matches, column, this.#order.column === column.name && this.#order.isDown);
+  }
+
+  /** Ignores the filters of columns that no longer exist. @param except A further column whose filter is ignored. */
   #passing(except?: string): (row: TableRow) => boolean {
-    const tests = [matcherOf(this.#filter)];
+    const tests = [matcherOf(this.#filter, this.#columns.computedText)];
     for (const [name, filter] of this.#columnFilters) {
-      if (name !== except)
-        tests.push(passes(filter, this.#allColumns.find((column) => column.name === name) ?? { name }));
+      const column = this.#columns.named(name);
+      if (name !== except && column !== undefined) tests.push(passes(filter, column));
     }
     return (row) => tests.every((test) => test(row));
   }
 
   #show(added: readonly TableRow[], all: readonly TableRow[]): void {
-    this.#addColumns(added);
-    this.#allColumns = widenedColumns(this.#allColumns, added, this.#widths);
+    this.#columns.observeLoaded(added);
     const edited = this.rows.find(({ key }) => key === this.#edited?.key);
     const isGone = edited !== undefined && !all.some(({ key }) => key === edited.key);
     if (edited !== undefined) this.#edited = { key: edited.key, isGone };
@@ -340,28 +384,25 @@ export class RecordTable {
     });
     const compare = this.#comparing();
     for (const row of read.values()) next = inserted(next, row, compare);
-    this.#addColumns(rows);
+    this.#columns.observeChanged(rows);
     this.rows = next;
   }
 
-  #comparing(): ReturnType<typeof rowComparator> {
-    return rowComparator(this.order, this.#allColumns.find(({ name }) => name === this.order.column)?.decimalMark);
+  #comparing(): RowComparator {
+    return rowComparator(this.#columns.named(this.#order.column), this.#order.isDown);
   }
 
-  #addColumns(rows: readonly TableRow[]): void {
-    this.#allColumns = withNewColumns(this.#allColumns, rows, this.#widths);
-    const added = this.#allColumns.filter(
-      ({ name }) => !this.#usefulColumns.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)),
-    );
-    if (added.length > 0) this.#usefulColumns = new Set([...this.#usefulColumns, ...added.map(({ name }) => name)]);
-  }
-
-  #visibleColumns(): readonly Column[] {
-    const visibleNames = new Set([...this.#usefulColumns].slice(0, COLUMNS_MAX));
-    return inUserOrder(
-      this.#allColumns.filter(({ name }) => visibleNames.has(name)),
-      this.#columnOrder,
-    );
+  /** Sorts again when the sort column changes its kind, its formula or its linked records, but not when a row does. */
+  #followColumns(): void {
+    const spec = $derived(this.schema.column(this.#order.column));
+    const declaration = $derived(JSON.stringify(spec));
+    const generation = $derived(spec?.kind === 'formula' || spec?.kind === 'link' ? this.#computed.generation : null);
+    $effect(() => {
+      void [declaration, generation];
+      // Deferred, so that the effect does not depend on the rows.
+      queueMicrotask(() => (this.rows = this.rows.toSorted(this.#comparing())));
+    });
+    $effect(() => void this.#computed.prepare().catch((error: unknown) => (this.error = messageOf(error))));
   }
 
   #onEvent(event: ApiEvent): void {
@@ -384,13 +425,22 @@ export class RecordTable {
   }
 }
 
-/** Parses records in time slices, so that the page can paint and handle input in between. */
-async function parseInSlices(records: RecordPage['rows']): Promise<readonly TableRow[]> {
+/**
+ * Parses records in time slices, so that the page can paint and handle input in between.
+ * @param compute Computes a row's formulas ahead, so that the first filter does not have to.
+ */
+async function parseInSlices(
+  records: RecordPage['rows'],
+  compute?: (row: TableRow) => unknown,
+): Promise<readonly TableRow[]> {
   const rows: TableRow[] = [];
   let beganMs = performance.now();
   for (const record of records) {
     const row = rowOf(record);
-    if (row !== undefined) rows.push(row);
+    if (row !== undefined) {
+      rows.push(row);
+      compute?.(row);
+    }
     if (performance.now() - beganMs < SLICE_MS) continue;
     await new Promise((resolve) => setTimeout(resolve));
     beganMs = performance.now();

@@ -1,13 +1,8 @@
-/** Records as table rows: their cell texts, text search and sorting. */
+/** Records as table rows: their cell texts and text search. */
 import type { RecordRow } from '../../../main/contract/index.ts';
-import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../../../main/shared/merge/json-source.ts';
 import { readRecord, textOf, type RecordField } from '../../../main/shared/fields/record.ts';
-import { compareNames } from '../../ui/name-order.ts';
-import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import { kindOf, kindNamed } from '../../../main/shared/fields/kinds.ts';
-import { emptyKind } from '../../../main/shared/fields/kinds/empty.ts';
-import { numberKind } from '../../../main/shared/fields/kinds/number.ts';
 
 export interface TableRow {
   readonly key: string;
@@ -135,7 +130,7 @@ export function formatValue(value: unknown): string {
   return kindOf(value).format(plainText(value));
 }
 
-function plainText(value: unknown): string {
+export function plainText(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value ?? null);
 }
 
@@ -144,51 +139,25 @@ function searchText(stored: string, displayed: string): string {
   return stored === '' || stored === displayed ? displayed : `${stored} ${displayed}`;
 }
 
-/** Matches rows that contain every word, ignoring case and accents. */
-export function matcherOf(words: string): (row: TableRow) => boolean {
-  const matches = wordMatcher(words);
-  return ({ sought }) => matches(sought);
+/**
+ * Matches rows that contain every word, ignoring case and accents.
+ * @param computed Returns further folded text of a row.
+ */
+export function matcherOf(words: string, computed?: (row: TableRow) => string): (row: TableRow) => boolean {
+  const all = wordsOf(words);
+  return (row) => all.every((word) => row.sought.includes(word) || computed?.(row).includes(word) === true);
 }
 
 /** Whether the text contains every word, ignoring case and accents. */
 export function hasWords(text: string, words: string): boolean {
-  return wordMatcher(words)(folded(text));
+  const sought = folded(text);
+  return wordsOf(words).every((word) => sought.includes(word));
 }
 
-function wordMatcher(words: string): (sought: string) => boolean {
-  const all = folded(words)
+function wordsOf(words: string): readonly string[] {
+  return folded(words)
     .split(/\s+/)
     .filter((word) => word !== '');
-  return (sought) => all.every((word) => sought.includes(word));
-}
-
-/**
- * Returns a comparator that sorts by kind, then by value. Text is in natural order, `Shelf 2` before `Shelf 10`. Empty
- * cells are last in both directions. The comparator caches each row's sort key, so create one per sort.
- * @param decimalMark Set if the column's strings are amounts.
- */
-export function rowComparator(
-  { column, isDown }: Order,
-  decimalMark?: DecimalMark,
-): (a: TableRow, b: TableRow) => number {
-  const byName = (a: TableRow, b: TableRow): number => compareNames(a.key, b.key);
-  const sign = isDown ? -1 : 1;
-  if (column === NAME_COLUMN) return (a, b) => sign * byName(a, b);
-  const positions = new Map<TableRow, SortPosition>();
-  const positionOf = (row: TableRow): SortPosition => {
-    const position = positions.get(row) ?? sortPosition(valueIn(row, column), decimalMark);
-    positions.set(row, position);
-    return position;
-  };
-  return (a, b) => {
-    const [left, right] = [positionOf(a), positionOf(b)];
-    if (left.rank !== right.rank)
-      return Math.max(left.rank, right.rank) === emptyKind.sortRank
-        ? left.rank - right.rank
-        : sign * (left.rank - right.rank);
-    const by = typeof left.key === 'number' ? left.key - Number(right.key) : compareNames(left.key, String(right.key));
-    return sign * by || byName(a, b);
-  };
 }
 
 /** Whether the field equals the key in every record that has it. */
@@ -204,37 +173,7 @@ export function valueIn({ values }: Pick<TableRow, 'values'>, column: string): u
   return Object.hasOwn(values, column) ? values[column] : undefined;
 }
 
-/** Inserts a row into sorted rows by binary search. */
-export function inserted(
-  rows: readonly TableRow[],
-  row: TableRow,
-  compare: (a: TableRow, b: TableRow) => number,
-): readonly TableRow[] {
-  let [from, to] = [0, rows.length];
-  while (from < to) {
-    const middle = (from + to) >> 1;
-    const there = rows[middle];
-    if (there !== undefined && compare(there, row) < 0) from = middle + 1;
-    else to = middle;
-  }
-  return rows.toSpliced(from, 0, row);
-}
-
-/** Values are ordered by `rank`, then by `key`. */
-interface SortPosition {
-  readonly rank: number;
-  readonly key: number | string;
-}
-
-function sortPosition(value: unknown, decimalMark: DecimalMark | undefined): SortPosition {
-  const amount = amountOf(value, decimalMark);
-  if (amount !== undefined) return { rank: numberKind.sortRank, key: amount };
-  const { sortRank, sortKey } = kindOf(value === '' ? null : value);
-  const text = plainText(value === '' ? null : value);
-  return { rank: sortRank, key: sortKey?.(text) ?? text };
-}
-
-function folded(text: string): string {
+export function folded(text: string): string {
   // Skips normalization for ASCII text. It is the most expensive step, and most text is ASCII.
   return /^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 }

@@ -2,15 +2,15 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ApiEvent, Params, RecordPage } from '../../../../../main/contract/index.ts';
+import type { Params, RecordPage } from '../../../../../main/contract/index.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
+import { tablePorts, type Declarations } from './table-ports.ts';
 
 const { RecordTable } = await import('../../../../../renderer/features/table/record-table.svelte.ts');
 
 /** A fake member that serves these records in pages of the requested size. */
-function setUp(records: Map<string, object>) {
+function setUp(records: Map<string, object>, declarations?: Declarations) {
   const asked: Params<'rows'>[] = [];
-  const handlers = new Set<(event: ApiEvent) => void>();
   const rowOf = (key: string) => ({ key, text: JSON.stringify(records.get(key)), context: 'c', siblings: 1 });
   const rows = (params: Params<'rows'>): Promise<RecordPage> => {
     asked.push(params);
@@ -25,16 +25,10 @@ function setUp(records: Map<string, object>) {
       ...(all.length > limit && { next: page.at(-1) ?? '' }),
     });
   };
-  const table = new RecordTable(
-    {
-      client: { rows },
-      onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
-      onReconnect: () => () => undefined,
-    },
-    'b',
-  );
+  const ports = tablePorts(rows, declarations);
+  const table = new RecordTable(ports, 'b');
   const tell = (...keys: readonly string[]): void => {
-    for (const key of keys) for (const handler of handlers) handler({ type: 'put', bucket: 'b', key, context: 'x' });
+    for (const key of keys) ports.emit({ type: 'put', bucket: 'b', key, context: 'x' });
   };
   return { table, asked, tell };
 }

@@ -17,21 +17,17 @@ import {
   columnKind,
   orderAfterMove,
   sumOf,
+  undeclaredColumn,
+  type Column,
   widenedColumns,
 } from '../../../../../renderer/features/table/columns.ts';
+import { inserted, rowComparator } from '../../../../../renderer/features/table/model/row-order.ts';
 import { saveViewSettings, readViewSettings } from '../../../../../renderer/features/table/view-settings.ts';
-import {
-  BY_NAME,
-  rowComparator,
-  inserted,
-  matcherOf,
-  repeatsNames,
-  rowOf,
-  type TableRow,
-} from '../../../../../renderer/features/table/rows.ts';
+import { matcherOf, repeatsNames, rowOf, type TableRow } from '../../../../../renderer/features/table/rows.ts';
 
 const row = (key: string, record: object = {}): TableRow =>
   rowOf({ key, text: JSON.stringify(record), context: 'c', siblings: 1 }) ?? assert.fail(key);
+const plain = (name: string): Column => undeclaredColumn({ name, isNumeric: false, widthPx: 0 });
 const names = (rows: readonly TableRow[]): string[] => rows.map(({ key }) => key);
 
 test('TB-3 rows are sorted by value, empty ones last', () => {
@@ -41,25 +37,10 @@ test('TB-3 rows are sorted by value, empty ones last', () => {
     row('shelf 1', { n: null }),
     row('Äpfel', { n: 'many', at: '' }),
   ];
-  assert.deepEqual(names(rows.toSorted(rowComparator(BY_NAME))), ['Äpfel', 'shelf 1', 'Shelf 2', 'Shelf 10']);
-  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'n', isDown: false }))), [
-    'Shelf 10',
-    'Shelf 2',
-    'Äpfel',
-    'shelf 1',
-  ]);
-  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'n', isDown: true }))), [
-    'Äpfel',
-    'Shelf 2',
-    'Shelf 10',
-    'shelf 1',
-  ]);
-  assert.deepEqual(names(rows.toSorted(rowComparator({ column: 'at', isDown: true }))), [
-    'Shelf 10',
-    'Shelf 2',
-    'Äpfel',
-    'shelf 1',
-  ]);
+  assert.deepEqual(names(rows.toSorted(rowComparator())), ['Äpfel', 'shelf 1', 'Shelf 2', 'Shelf 10']);
+  assert.deepEqual(names(rows.toSorted(rowComparator(plain('n'), false))), ['Shelf 10', 'Shelf 2', 'Äpfel', 'shelf 1']);
+  assert.deepEqual(names(rows.toSorted(rowComparator(plain('n'), true))), ['Äpfel', 'Shelf 2', 'Shelf 10', 'shelf 1']);
+  assert.deepEqual(names(rows.toSorted(rowComparator(plain('at'), true))), ['Shelf 10', 'Shelf 2', 'Äpfel', 'shelf 1']);
 });
 
 test('TB-3 amounts that are texts are sorted by value', () => {
@@ -73,10 +54,7 @@ test('TB-3 amounts that are texts are sorted by value', () => {
   ]) {
     const rows = prices.map((price) => row(price, { price })).toReversed();
     const [, column] = withNewColumns([], rows);
-    assert.deepEqual(
-      names(rows.toSorted(rowComparator({ column: 'price', isDown: false }, column?.decimalMark))),
-      prices,
-    );
+    assert.deepEqual(names(rows.toSorted(rowComparator(column && undeclaredColumn(column)))), prices);
     assert.equal(column?.isNumeric, true);
   }
   for (const texts of [
@@ -94,13 +72,8 @@ test('TB-3 amounts that are texts are sorted by value', () => {
 
 test('TB-3 a new row is inserted in sort order', () => {
   const rows = ['Item 1', 'Item 2', 'Item 10'].map((key) => row(key));
-  assert.deepEqual(names(inserted(rows, row('Item 3'), rowComparator(BY_NAME))), [
-    'Item 1',
-    'Item 2',
-    'Item 3',
-    'Item 10',
-  ]);
-  assert.deepEqual(names(inserted([], row('Item 3'), rowComparator(BY_NAME))), ['Item 3']);
+  assert.deepEqual(names(inserted(rows, row('Item 3'), rowComparator())), ['Item 1', 'Item 2', 'Item 3', 'Item 10']);
+  assert.deepEqual(names(inserted([], row('Item 3'), rowComparator())), ['Item 3']);
 });
 
 test('TB-4 every word has to be in the row', () => {
@@ -134,14 +107,14 @@ test('TB-13 a column filter passes only the matching values', () => {
     row('c', { due: '', price: 12 }),
     row('d', { room: 'B12' }),
   ];
-  const left = (name: string, filter: ColumnFilter): string => names(rows.filter(passes(filter, { name }))).join('');
+  const left = (name: string, filter: ColumnFilter): string => names(rows.filter(passes(filter, plain(name)))).join('');
   assert.equal(left('room', { kind: 'values', values: new Set(['B12']) }), 'ad');
   assert.equal(left('room', { kind: 'values', values: new Set(['', 'C3']) }), 'bc');
   assert.equal(left('due', { kind: 'days', from: '', to: '2026-12-21' }), 'a');
   assert.equal(left('due', { kind: 'days', from: '2026-03-02', to: '' }), 'ab');
   assert.equal(left('price', { kind: 'numbers', from: 5, to: null }), 'ac');
   assert.equal(left('constructor', { kind: 'values', values: new Set(['']) }), 'abcd');
-  assert.deepEqual(valueChoices(rows, 'room'), [
+  assert.deepEqual(valueChoices(rows, plain('room')), [
     { words: 'B12', count: 2 },
     { words: 'C3', count: 1 },
     { words: '', count: 1 },
@@ -152,7 +125,7 @@ test('TB-13 a column filter passes only the matching values', () => {
     (day) => rowOf({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
   );
   const within = (from: string, to: string): readonly string[] =>
-    due.filter(passes({ kind: 'days', from, to }, { name: 'due' })).map(({ key }) => key);
+    due.filter(passes({ kind: 'days', from, to }, plain('due'))).map(({ key }) => key);
   assert.deepEqual(
     [within('2026-12-21', '2026-12-21'), within('2026-12-22', ''), within('', '2026-12-21')],
     [['2026-12-21T14:30'], ['2026-12-22'], ['2026-12-21T14:30']],
@@ -178,11 +151,17 @@ test("TB-13 a range bound is parsed with the column's decimal mark", () => {
 test('TB-3 the sum includes amounts in every notation', () => {
   const rows = ['1,50 €', '2,50 €', '99.50 €', '1.500 €'].map((price) => row(price, { price }));
   const columns = withNewColumns([], rows.slice(0, 2));
-  assert.equal(sumOf(rows, columns), 1_603.5);
+  assert.equal(
+    sumOf(
+      rows,
+      columns.map((column) => undeclaredColumn(column)),
+    ),
+    1_603.5,
+  );
 });
 
 test('TB-1 columns are the fields of all records', () => {
-  const first = withNewColumns([], [row('a', { kind: 'Lamp', count: 3 })], { count: 300 });
+  const first = withNewColumns([], [row('a', { kind: 'Lamp', count: 3 })]);
   assert.deepEqual(
     first.map(({ name, isNumeric }) => [name, isNumeric]),
     [
@@ -191,7 +170,6 @@ test('TB-1 columns are the fields of all records', () => {
       ['count', true],
     ],
   );
-  assert.equal(first.at(-1)?.widthPx, 300, 'as somebody made it');
   assert.equal(withNewColumns(first, [row('b', { count: 4 })]), first);
   assert.deepEqual(
     withNewColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name),
@@ -246,9 +224,8 @@ test('TB-14 a column is as wide as its widest cell', () => {
   const [names = 0, place = 0, note = 0] = columns.map(({ widthPx }) => widthPx);
   assert.ok(names > 280 && place < 150 && note === 360, `${names} ${place} ${note}`);
   const later = [row('Saw', { place: 'Behind the stairs to the cellar' })];
-  assert.ok((widenedColumns(columns, later, {})[1]?.widthPx ?? 0) > 250, 'rows that are read later count as well');
-  assert.equal(widenedColumns(columns, later, { place: 80 })[1]?.widthPx, place, 'somebody made it so');
-  assert.ok(fittingWidth('note', rows) > 700, 'who asks for all of it gets more');
+  assert.ok((widenedColumns(columns, later)[1]?.widthPx ?? 0) > 250, 'rows that are read later count as well');
+  assert.ok(fittingWidth(plain('note'), rows) > 700, 'who asks for all of it gets more');
 });
 
 test('TB-14 a moved column keeps its position, and new columns go last', () => {

@@ -10,6 +10,7 @@ import { saveField } from '../../../../../../renderer/features/table/saving/save
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
+import { tablePorts } from '../table-ports.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/features/table/saving/cell-selection.svelte.ts');
@@ -95,10 +96,7 @@ async function openTable(text = '{"place":"B12","count":1}') {
   const elsewhere = { isDeleted: false };
   const rows = (_: Params<'rows'>): Promise<RecordPage> =>
     Promise.resolve({ rows: elsewhere.isDeleted ? [] : [row()], others: 0 });
-  const table = new RecordTable(
-    { client: { rows }, onEvent: () => () => undefined, onReconnect: () => () => undefined },
-    'b',
-  );
+  const table = new RecordTable(tablePorts(rows), 'b');
   await soon(async () => assert.equal(table.loading, false));
   const mark = new CellSelection(table);
   mark.set(0, 1);

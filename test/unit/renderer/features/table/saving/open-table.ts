@@ -6,6 +6,7 @@ import { soon } from '../../../../../cluster/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
+import { tablePorts } from '../table-ports.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/features/table/saving/cell-selection.svelte.ts');
@@ -30,10 +31,7 @@ export async function openTable(records: Readonly<Record<string, object>>) {
       })),
       others: 0,
     });
-  const table = new RecordTable(
-    { client: { rows }, onEvent: () => () => undefined, onReconnect: () => () => undefined },
-    'b',
-  );
+  const table = new RecordTable(tablePorts(rows), 'b');
   await soon(async () => assert.equal(table.loading, false));
   const mark = new CellSelection(table);
   const member = {

@@ -7,6 +7,7 @@ import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 import type { OpenText } from '../../../../../../renderer/context/moves.svelte.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
+import { tablePorts } from '../table-ports.ts';
 import { openTable } from './open-table.ts';
 
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
@@ -29,7 +30,8 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : member.get(name);
   const onReconnect = (back: () => void) => (backs.add(back), () => backs.delete(back));
   const app = {
-    client: withMemberCalls({ rows, get, put: member.put }),
+    client: withMemberCalls({ ...tablePorts(rows).client, get, put: member.put }),
+    clock: { nowMs: 0 },
     copiesByDefault: 1,
     moves: { hold: () => () => undefined },
     unsavedTyping: { add: () => () => undefined },
