@@ -13,6 +13,7 @@ import { ID_CALLS } from '../ids/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
+import { REMINDER_CALLS, type RemindersHost } from '../reminders/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
 import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
@@ -28,6 +29,7 @@ export type CallHost = BackupHost &
   LocalHost &
   JobsHost &
   RecordsHost &
+  RemindersHost &
   SearchHost &
   SheetsHost &
   StatusHost &
@@ -38,6 +40,7 @@ const DECLARED = {
   ...RECORD_CALLS,
   ...COUNT_CALLS,
   ...COLUMN_CALLS,
+  ...REMINDER_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
   ...JOB_CALLS,

@@ -13,6 +13,7 @@ const editing = () => import('./editing-commands.ts');
 const emptying = () => import('./trash-commands.ts');
 const linking = () => import('./link-commands.ts');
 const declaring = () => import('./column-commands.ts');
+const reminding = () => import('./reminder-commands.ts');
 const keeping = () => import('./local-commands.ts');
 const transfer = () => import('./transfer-commands.ts');
 const neighbours = () => import('./neighbour-commands.ts');
@@ -51,6 +52,9 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   links: async () => (await linking()).links,
   tags: async () => (await linking()).tags,
   titles: async () => (await linking()).titles,
+  due: async () => (await reminding()).due,
+  done: async () => (await reminding()).done,
+  undone: async () => (await reminding()).undone,
   conflicts: async () => (await team()).conflicts,
   status: async () => (await team()).status,
   members: async () => (await team()).members,

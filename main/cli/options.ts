@@ -18,6 +18,8 @@ export const OPTIONS = {
   prefix: { type: 'string' },
   after: { type: 'string' },
   limit: { type: 'string' },
+  for: { type: 'string' },
+  days: { type: 'string' },
   'bytes-max': { type: 'string' },
   bucket: { type: 'string' },
   key: { type: 'string' },

@@ -14,6 +14,7 @@ import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { Job, MoveCalls } from './moves.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
+import type { ReminderCalls } from './reminders.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
 import type { StatusCalls } from './status.ts';
@@ -38,6 +39,7 @@ export type * from './local.ts';
 export type * from './moves.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
+export type * from './reminders.ts';
 export type * from './search.ts';
 export type * from './sheet-report.ts';
 export type * from './status.ts';
@@ -53,6 +55,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 export type Calls = RecordCalls &
   CountCalls &
   TableCalls &
+  ReminderCalls &
   HistoryCalls &
   TrashCalls &
   MoveCalls &
@@ -99,6 +102,8 @@ export type ApiEvent =
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
   /** The bucket's columns or views changed. */
   | { readonly type: 'schema'; readonly bucket: string }
+  /** The results of `due` or `takeReminders` may have changed. Sent at most once a second. */
+  | { readonly type: 'due' }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
   /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */

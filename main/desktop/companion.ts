@@ -16,6 +16,7 @@ import { type TrayAction, trayModel } from './tray-model.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 import { translate } from '../shared/i18n/translator.ts';
+import { reminderText } from '../shared/messages/due.ts';
 import { applyLanguage } from './language.ts';
 import { t } from './messages.ts';
 
@@ -51,6 +52,8 @@ export class Companion {
       onFacts: () => this.#drawTray(),
       onConflicts: (keys) => this.#notify(notificationText(keys, this.#settings.now.keyNames)),
       onUnstored: (name) => this.#notify(unstoredText(name, this.#settings.now.keyNames)),
+      canNotify: () => this.#canNotify(),
+      onReminders: (reminders) => this.#notify(reminderText(reminders, this.#settings.now.keyNames)),
     });
   }
 
@@ -176,6 +179,7 @@ export class Companion {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
       if (Object.keys(settings).length > 0) this.#settings.change(settings);
+      if (settings.notifications === true) void this.watch.checkReminders();
       this.#publishState('');
     } catch (error) {
       this.#failed(t.phrase('settingFailed'), error);
@@ -210,8 +214,12 @@ export class Companion {
     if (action === 'quit') this.#parts.onQuit();
   }
 
+  #canNotify(): boolean {
+    return this.#settings.now.notifications && Notification.isSupported();
+  }
+
   #notify({ title, body, route }: NotificationText): void {
-    if (!this.#settings.now.notifications || !Notification.isSupported()) return;
+    if (!this.#canNotify()) return;
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#parts.onOpen(route));
     // On macOS, every notification of an unsigned app fails.

@@ -4,6 +4,7 @@ import { autoMerge } from '../shared/merge/auto-merge.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
+import type { NewReminders } from '../contract/index.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { closingText } from '../shared/phrases.ts';
 
@@ -131,4 +132,24 @@ export function isAutoMergeOn(answer: unknown): boolean {
 export function parseConflictCount(answer: unknown): number | null {
   const parsed = v.safeParse(v.object({ conflicts: v.array(v.unknown()) }), answer);
   return parsed.success ? parsed.output.conflicts.length : null;
+}
+
+const reminders = v.object({
+  count: v.number(),
+  items: v.array(
+    v.object({
+      bucket: v.string(),
+      key: v.string(),
+      field: v.string(),
+      date: v.string(),
+      label: v.string(),
+      inDays: v.number(),
+      person: v.nullable(v.string()),
+    }),
+  ),
+});
+
+export function parseReminders(answer: unknown): NewReminders | null {
+  const parsed = v.safeParse(reminders, answer);
+  return parsed.success ? parsed.output : null;
 }

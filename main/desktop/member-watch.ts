@@ -1,5 +1,5 @@
-/** Tracks the member's status for the tray, and reports conflicts caused by other devices. */
-import type { ApiEvent } from '../contract/index.ts';
+/** Tracks the member's status for the tray, and reports reminders and the conflicts caused by other devices. */
+import type { ApiEvent, NewReminders } from '../contract/index.ts';
 import {
   notificationStep,
   isCausedLocally,
@@ -13,6 +13,7 @@ import {
   parseConflictCount,
   factsOf,
   isAutoMergeOn,
+  parseReminders,
   parseSiblings,
   parseStatus,
   waitingOf,
@@ -30,6 +31,7 @@ const DEBOUNCE_MS = 500;
 const CONFLICTS_COUNTED = 200;
 /** A part may come from a teammate over a slow network. */
 const PART_TIMEOUT_MS = 90_000;
+const REMINDERS_TIMEOUT_MS = 10 * 60_000;
 /** The most concurrent lookups of a conflict's origin. Further conflicts are reported unchecked. */
 const LOOKUPS_MAX = 16;
 
@@ -38,6 +40,9 @@ export interface MemberWatchParts {
   readonly onConflicts: (keys: readonly ConflictKey[]) => void;
   /** Called when the member could not store a save of a working copy. */
   readonly onUnstored: (key: ConflictKey) => void;
+  /** Reminders wait in the member while this is false. */
+  readonly canNotify: () => boolean;
+  readonly onReminders: (reminders: NewReminders) => void;
 }
 
 export class MemberWatch {
@@ -72,6 +77,7 @@ export class MemberWatch {
     this.#safeModeReason = null;
     this.#refreshSoon();
     this.#publishFacts();
+    void this.checkReminders();
   }
 
   /** Call when the member has exited. */
@@ -93,10 +99,19 @@ export class MemberWatch {
       event.type === 'delete'
     )
       return;
+    if (event.type === 'due' || event.type === 'team' || event.type === 'missed') void this.checkReminders();
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
     this.#refreshSoon();
+  }
+
+  async checkReminders(): Promise<void> {
+    if (!this.#parts.canNotify()) return;
+    // The member counts the reminders as shown once it answers, so a timeout would lose them.
+    const answer = await this.#link?.call('takeReminders', {}, REMINDERS_TIMEOUT_MS).catch(() => null);
+    const reminders = parseReminders(answer);
+    if (reminders !== null && reminders.count > 0) this.#parts.onReminders(reminders);
   }
 
   /** Queries what is still waiting for replication. Returns `null` if the member does not respond. */

@@ -21,6 +21,8 @@ import { LocalFiles } from '../files/local/local-files.ts';
 import { Parts as FileParts } from '../files/parts.ts';
 import { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { Links } from '../links/links.ts';
+import type { Reminders } from '../reminders/reminders.ts';
+import { startReminders } from '../reminders/start.ts';
 import { openSearch, type Search } from '../search/search.ts';
 import type {
   TeamCredentials,
@@ -57,6 +59,7 @@ export interface TeamSession extends TeamServices {
   readonly moves: MovePorts;
   readonly jobs: Jobs;
   readonly counts: Counts;
+  readonly reminders: Reminders;
   readonly emptyings: Emptyings;
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
@@ -198,6 +201,15 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     },
     failed: (error) => init.log('debug', 'A permanent id could not be updated.', { err: error }),
   });
+  const reminders = startReminders({
+    engine,
+    ownership: membership.ownership,
+    store,
+    search,
+    moves,
+    self: identity.signer.member,
+    log: init.log,
+  });
   const emptyings = new Emptyings({
     engine,
     store,
@@ -252,6 +264,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     collector,
     emptyings,
     counts,
+    reminders,
     files,
     level,
     online: network?.online ?? Promise.resolve(),
@@ -265,6 +278,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       level.stop();
       jobs.close();
       counts.stop();
+      reminders.stop();
       ids.stop();
       merging.stop();
       emptyings.stop();

@@ -7,7 +7,7 @@
  *     words    the words of a key's name and texts, by row id
  *     names    the words of its name only, so that words common in texts do not slow name matching
  *
- * `link-tables.ts` adds tables for links and tags.
+ * `link-tables.ts` adds tables for links and tags, and `date-tables.ts` for dates.
  *
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
@@ -16,6 +16,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
+import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
@@ -23,7 +24,7 @@ import { findIn, passagesOf } from './texts.ts';
 import { termsOf } from './words.ts';
 
 /** Increase this when the tables or the tokenization change. */
-const VERSION = 8;
+const VERSION = 9;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -50,6 +51,7 @@ const TABLES = `
   CREATE VIRTUAL TABLE words USING fts5(text, ${WORDS});
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
   ${LINK_TABLES}
+  ${DATE_TABLES}
   PRAGMA user_version = ${VERSION};`;
 
 interface KeyRow {
@@ -93,6 +95,7 @@ export function openIndex(file: string): IndexCalls {
     write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
   });
   const links = new LinkTables({ all, run });
+  const dates = new DateTables({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = (partition: number, { id, leaf, hash }: KeyRow): void => {
@@ -100,6 +103,7 @@ export function openIndex(file: string): IndexCalls {
     run('DELETE FROM names WHERE rowid = ?', id);
     run('DELETE FROM keys WHERE id = ?', id);
     links.forget(id);
+    dates.forget(id);
     sums.fold(partition, leaf, hash);
   };
   const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
@@ -139,6 +143,7 @@ export function openIndex(file: string): IndexCalls {
       run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, words.join(' '));
       run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
       links.add(id, document);
+      dates.add(id, document);
     }
     sums.fold(partition, leaf, hash);
   };
@@ -169,6 +174,7 @@ export function openIndex(file: string): IndexCalls {
 
   return {
     ...links.calls(),
+    dated: (query) => dates.find(query),
     sums() {
       save();
       return new Map(

@@ -59,6 +59,7 @@ export function startIndex(file: string, onEnd: (error: Error) => void): Index {
     attachments: ask('attachments'),
     tags: ask('tags'),
     changed: ask('changed'),
+    dated: ask('dated'),
     close: ask('close'),
   };
 }

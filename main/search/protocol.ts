@@ -60,6 +60,22 @@ export interface ChangedQuery {
   readonly limit: number;
 }
 
+export interface DateQuery {
+  readonly bucket: string;
+  readonly field: string;
+  /** The last day to include. */
+  readonly until: string;
+  /** Other fields to return. */
+  readonly fields: readonly string[];
+}
+
+export interface DatedRow {
+  readonly key: string;
+  readonly day: string;
+  /** The query's `fields`; `undefined` where the record has no short text. */
+  readonly texts: readonly (string | undefined)[];
+}
+
 /** `known` names keys that were read from other devices. They take the place of the index's own entries. */
 export interface LinkIndexCalls {
   /** Scans the siblings of one key. */
@@ -87,6 +103,8 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly compare: (leaves: Leaves, entries: readonly Entry[]) => readonly number[];
   /** Documents are searchable immediately, and durable after the next `save`. */
   readonly add: (documents: readonly Document[]) => void;
+  /** Lists the records whose field holds a day, in no order. */
+  readonly dated: (query: DateQuery) => readonly DatedRow[];
   readonly save: () => void;
   readonly find: (query: Query) => readonly KeyName[];
   /** Locates the words in each document; `undefined` for a document that no longer matches. */

@@ -18,6 +18,7 @@
 
   const app = getApp();
   const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isMenuEntryOnPhone(line)) : MENU);
+  const dueLink = import('./DueLink.svelte');
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 
@@ -35,17 +36,21 @@
 
   <ul class={{ few: menu.length < MENU.length }}>
     {#each menu as { line, label } (line)}
-      {@const Icon = VIEWS[line].icon}
-      <NavLink
-        href={hrefOf({ screen: line })}
-        label={label()}
-        current={SCREENS[app.router.route.screen].menu === line}
-        count={line === 'conflicts' ? app.conflictCount : ''}
-        countUnit={t('conflictCountUnit')}
-        testid={`nav-${line}`}
-      >
-        {#snippet icon()}<Icon />{/snippet}
-      </NavLink>
+      {#if line === 'due'}
+        {#await dueLink then { default: DueLink }}<DueLink />{:catch}<!-- The palette still leads there. -->{/await}
+      {:else}
+        {@const Icon = VIEWS[line].icon}
+        <NavLink
+          href={hrefOf({ screen: line })}
+          label={label()}
+          current={SCREENS[app.router.route.screen].menu === line}
+          count={line === 'conflicts' ? app.conflictCount : ''}
+          countUnit={t('conflictCountUnit')}
+          testid={`nav-${line}`}
+        >
+          {#snippet icon()}<Icon />{/snippet}
+        </NavLink>
+      {/if}
     {/each}
   </ul>
 

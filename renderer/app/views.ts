@@ -1,4 +1,5 @@
 /** The view and the menu icon of every screen in `context/screens.ts`. A screen without an entry does not compile. */
+import Bell from '@lucide/svelte/icons/bell';
 import FileText from '@lucide/svelte/icons/file-text';
 import GitMerge from '@lucide/svelte/icons/git-merge';
 import RotateCcwClock from '@lucide/svelte/icons/rotate-ccw-clock';
@@ -39,6 +40,7 @@ export const VIEWS: Views = {
     () => import('../features/tags/TagsView.svelte'),
     ({ tag }) => ({ tag }),
   ),
+  due: { ...view(() => import('../features/due/DueView.svelte')), icon: Bell },
   merge: {
     ...view(
       () => import('../features/conflicts/MergeView.svelte'),

@@ -310,6 +310,7 @@ export class App {
       case 'edits':
         this.#scheduleStatusRefresh();
         return;
+      case 'due':
       case 'job':
       case 'trash':
       case 'local':

@@ -4,6 +4,7 @@ import type { t } from './messages.ts';
 export default {
   context: {
     notesScreen: 'Notizen & Listen',
+    dueScreen: 'Fällig',
     tagsScreen: 'Tags',
     conflictsScreen: 'Konflikte',
     activityScreen: 'Änderungen',

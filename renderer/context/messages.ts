@@ -2,6 +2,7 @@ import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('context', {
   notesScreen: 'Notes & lists',
+  dueScreen: 'Due',
   tagsScreen: 'Tags',
   conflictsScreen: 'To merge',
   activityScreen: 'Changes',

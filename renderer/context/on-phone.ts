@@ -4,11 +4,12 @@
  */
 import { SCREENS, type MenuEntry, type Screen } from './screens.ts';
 
-const MENU_LINES: readonly MenuEntry[] = ['keys', 'conflicts'];
+const MENU_LINES: readonly MenuEntry[] = ['keys', 'due', 'conflicts'];
 
 const COMMANDS: ReadonlySet<string> = new Set([
   'keys',
   'tags',
+  'due',
   'conflicts',
   'new-key',
   'new-note',

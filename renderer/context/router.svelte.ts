@@ -50,9 +50,9 @@ export function hrefOf(route: Route): string {
   return `#/${[SCREENS[screen].address, ...names].map((name) => encodeURIComponent(name ?? '')).join('/')}`;
 }
 
-/** The sidebar's screens for the desktop app's Go menu. Settings has its conventional place in another menu. */
+/** The sidebar's permanent screens for the desktop app's Go menu. Settings has its conventional place in another menu. */
 export function goMenuEntries(): readonly GoMenuEntry[] {
-  const lines = MENU.filter(({ line }) => line !== 'settings');
+  const lines = MENU.filter(({ line }) => line !== 'settings' && line !== 'due');
   return lines.map(({ line, label }) => ({ label: label(), route: hrefOf({ screen: line }) }));
 }
 

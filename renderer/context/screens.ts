@@ -31,6 +31,7 @@ export const SCREENS = {
   welcome: { address: 'welcome', takes: 'nothing', label: null, letter: null, menu: null },
   keys: { address: 'keys', takes: 'bucket? key?', label: () => t('notesScreen'), letter: 'k', menu: 'keys' },
   tags: { address: 'tags', takes: 'tag?', label: () => t('tagsScreen'), letter: null, menu: 'keys' },
+  due: { address: 'due', takes: 'nothing', label: () => t('dueScreen'), letter: null, menu: 'due' },
   merge: { address: 'conflicts', takes: 'key', label: null, letter: null, menu: 'conflicts' },
   conflicts: {
     address: 'conflicts',

@@ -15,6 +15,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'merging',
   'typing',
   'job',
+  'due',
   'schema',
   'members',
   'team',

@@ -63,6 +63,8 @@ export default {
     recordOffline: 'Die Geräte, die diesen Datensatz haben könnten, sind offline.',
     mergeFirst: 'Dieser Eintrag hat mehrere Fassungen. Führen Sie sie zuerst zusammen.',
     notARecord: 'Der Wert ist kein JSON-Objekt mit eindeutigen Feldnamen.',
+    noReminder: 'Die Spalte „{ $field }“ hat keine Erinnerung.',
+    noNextDate: 'Der nächste Termin läge nach dem Jahr 9999.',
     notACount: 'Das Feld „{ $field }“ ist keine Zahl, daher lässt sich nichts hinzuzählen.',
     badAmount: 'Die Menge für „{ $field }“ muss eine Zahl mit höchstens 15 Ziffern und 9 Nachkommastellen sein.',
     countsNeedUpdate: `{ $count ->

@@ -61,6 +61,8 @@ export const t = translator('memberErrors', {
   recordOffline: 'The devices that may have this record are offline.',
   mergeFirst: 'This key has several versions. Merge them first.',
   notARecord: 'The value is not a JSON object with unique field names.',
+  noReminder: 'The column "{ $field }" has no reminder.',
+  noNextDate: 'The next date would be after the year 9999.',
   notACount: 'The field "{ $field }" is not a number, so nothing can be added to it.',
   badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimals.',
   countsNeedUpdate: `{ $count ->

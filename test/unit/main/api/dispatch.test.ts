@@ -41,6 +41,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
     },
     session: {
       local: { onChange: () => () => undefined },
+      reminders: { onChange: () => () => undefined },
       emptyings: { onChange: () => () => undefined },
       jobs: { onChange: () => () => undefined },
     },

@@ -35,6 +35,7 @@ const ON_COMPUTERS = [
   'localFiles',
   'openDoor',
   'setBucket',
+  'takeReminders',
 ];
 
 const IMPORTED = /\bimport (?!type\b)[^;]*?'(\.[^']+\.(?:ts|svelte))'|\bimport\('(\.[^']+)'\)/g;

@@ -12,6 +12,7 @@ test('PH-2 a phone is offered only the screens and commands it may use', () => {
   assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), [
     'keys',
     'tags',
+    'due',
     'merge',
     'conflicts',
   ]);

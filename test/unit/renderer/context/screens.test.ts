@@ -41,7 +41,7 @@ test('FM-8 no two screens have the same letter or menu entry', () => {
 });
 
 test('FM-8 the app menu has the screens of the window menu', () => {
-  const expected = MENU.filter(({ line }) => line !== 'settings').map(({ line, label }) => ({
+  const expected = MENU.filter(({ line }) => line !== 'settings' && line !== 'due').map(({ line, label }) => ({
     label: label(),
     route: hrefOf({ screen: line }),
   }));

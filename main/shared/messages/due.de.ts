@@ -1,0 +1,23 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './due.ts';
+
+export default {
+  dueText: {
+    overdue: `{ $count ->
+      [one] seit gestern fällig
+     *[other] seit { $count } Tagen fällig
+    }`,
+    today: 'heute fällig',
+    coming: `{ $count ->
+      [one] morgen fällig
+     *[other] in { $count } Tagen fällig
+    }`,
+    line: '{ $title }: { $column }, { $when }',
+    count: `{ $count ->
+      [one] Ein Termin steht an
+     *[other] { $count } Termine stehen an
+    }`,
+    more: 'und { $count } weitere',
+    withoutNames: 'Öffnen Sie Ringleaf, um zu sehen, was fällig ist.',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,36 @@
+<script lang="ts">
+  /** The sidebar's link to the Due screen. It appears once the team has a reminder. */
+  import { onDestroy } from 'svelte';
+  import { getApp } from '../context/app.svelte.ts';
+  import { hrefOf } from '../context/router.svelte.ts';
+  import { SCREENS } from '../context/screens.ts';
+  import { DueQuery } from '../features/due/due-query.svelte.ts';
+  import { t } from '../features/due/messages.ts';
+  import { watchReminders } from '../features/due/reminder-toasts.ts';
+  import NavLink from './NavLink.svelte';
+  import { VIEWS } from './views.ts';
+
+  const COUNT_MAX = 99;
+
+  const app = getApp();
+  const query = new DueQuery(app, () => ({ days: 0, limit: 1 }));
+  onDestroy(() => query.close());
+
+  const hasReminders = $derived(query.list?.hasReminders === true);
+  const count = $derived(query.list?.reminding ?? 0);
+  const isOpen = $derived(app.router.route.screen === 'due');
+  $effect(() => (hasReminders && !app.isPhone && !app.desktop.isAvailable ? watchReminders(app) : undefined));
+</script>
+
+{#if hasReminders || isOpen}
+  <NavLink
+    href={hrefOf({ screen: 'due' })}
+    label={SCREENS.due.label()}
+    current={isOpen}
+    count={count > COUNT_MAX ? `${COUNT_MAX}+` : String(count || '')}
+    countUnit={t('countUnit')}
+    testid="nav-due"
+  >
+    {#snippet icon()}<VIEWS.due.icon />{/snippet}
+  </NavLink>
+{/if}

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import { Check, Repeat, Undo2 } from '@lucide/svelte';
+  import { titleOf } from '../../../main/shared/links/targets.ts';
+  import { whenText } from '../../../main/shared/messages/due.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { placeOf } from '../../client/key-place.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { dateFormat } from '../../ui/date-format.ts';
+  import type { Row } from './due-screen.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    row: Row;
+    onToggle: () => void;
+  }
+  let { row, onToggle }: Props = $props();
+  const { item, done } = $derived(row);
+  const title = $derived(visible(titleOf(item.key)));
+  const names = $derived({ title, column: visible(item.label), date: dayText(item.date) });
+
+  function dayText(day: string): string {
+    return dateFormat({ dateStyle: 'medium', timeZone: 'UTC' }).format(Date.parse(day));
+  }
+</script>
+
+<li class={{ done: done !== undefined }} data-testid="due-row">
+  <div class="what">
+    <a href={hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}>{title}</a>
+    <p>
+      {[names.column, placeOf(item), ...(item.person === null ? [] : [visible(item.person)])].join(' · ')}
+      {#if item.repeat !== undefined}
+        <span class="repeat"><Repeat aria-hidden="true" />{t(item.repeat.unit, { count: item.repeat.every })}</span>
+      {/if}
+    </p>
+  </div>
+  <div class="when">
+    <time datetime={item.date}>{names.date}</time>
+    <p class={{ late: done === undefined && item.inDays < 0 }} aria-live="polite">
+      {#if done === undefined}
+        {whenText(item)}
+      {:else}
+        {done.next === null ? t('isDone') : t('isDoneUntil', { date: dayText(done.next) })}
+      {/if}
+    </p>
+  </div>
+  <Button
+    variant={done === undefined ? 'secondary' : 'ghost'}
+    aria-label={t(done === undefined ? 'doneLabel' : 'undoLabel', names)}
+    data-testid={done === undefined ? 'due-done' : 'due-undo'}
+    onclick={(event) => {
+      // The second click of a double click would undo the first.
+      if (event.detail <= 1) onToggle();
+    }}
+  >
+    {#if done === undefined}
+      <Check aria-hidden="true" />{t('done')}
+    {:else}
+      <Undo2 aria-hidden="true" />{t('undo')}
+    {/if}
+  </Button>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto minmax(5.5rem, auto);
+    align-items: center;
+    gap: var(--space-1) var(--space-4);
+    padding: var(--space-2) 0;
+    border-top: 1px solid var(--line);
+  }
+  .what {
+    overflow-wrap: anywhere;
+  }
+  a {
+    display: inline-block;
+    min-height: 1.5rem;
+    color: var(--text);
+    font-weight: var(--weight-strong);
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+  .done :is(a, time) {
+    color: var(--text-muted);
+    text-decoration: line-through;
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .repeat {
+    margin-left: var(--space-1);
+    white-space: nowrap;
+  }
+  .repeat :global(svg) {
+    display: inline;
+    width: 0.875em;
+    height: 0.875em;
+    margin-right: 0.25em;
+    vertical-align: -0.1em;
+  }
+  .when {
+    font-variant-numeric: tabular-nums;
+    text-align: right;
+  }
+  .late {
+    color: var(--danger);
+  }
+  @container (max-width: 32rem) {
+    li {
+      grid-template-columns: minmax(0, 1fr) auto;
+    }
+    .what {
+      grid-column: 1 / -1;
+    }
+    .when {
+      text-align: left;
+    }
+  }
+</style>

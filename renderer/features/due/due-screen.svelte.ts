@@ -1,0 +1,88 @@
+/** The state of the Due screen. A date that is marked as done stays in its place with an undo, until the screen closes. */
+import type { DueItem, Occurrence } from '../../../main/contract/index.ts';
+import { messageOf } from '../../client/client.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { DueQuery } from './due-query.svelte.ts';
+import { t } from './messages.ts';
+
+export interface Row {
+  readonly id: string;
+  readonly item: DueItem;
+  /** Present if the row was marked as done here. `next` is the record's date since then. */
+  readonly done?: { readonly next: string | null };
+}
+
+export const DAYS_AHEAD = [30, 365] as const;
+/** The most rows that the member lists. */
+export const ROWS_MAX = 1_000;
+const ROWS_FIRST = 200;
+
+export class DueScreen {
+  readonly #app: App;
+  readonly #busy = new Set<string>();
+  readonly query: DueQuery;
+  whom = $state<'me' | 'all'>('me');
+  days = $state<number>(DAYS_AHEAD[0]);
+  limit = $state(ROWS_FIRST);
+  /** Oldest first. */
+  #done = $state.raw<readonly Row[]>([]);
+
+  readonly rows = $derived.by((): readonly Row[] => {
+    const open = (this.query.list?.items ?? []).map((item): Row => ({ id: idOf(item), item }));
+    const byId = new Map([...open, ...this.#done].map((row) => [row.id, row]));
+    return [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  });
+
+  constructor(app: App) {
+    this.#app = app;
+    this.query = new DueQuery(app, () => ({ for: this.whom, days: this.days, limit: this.limit }));
+  }
+
+  show(choice: Partial<Pick<DueScreen, 'whom' | 'days' | 'limit'>>): void {
+    Object.assign(this, choice);
+    void this.query.refresh();
+  }
+
+  /** Marks an open row as done, or reopens a done one. */
+  async toggle(row: Row): Promise<void> {
+    if (this.#busy.has(row.id)) return;
+    this.#busy.add(row.id);
+    try {
+      await (row.done === undefined ? this.#markDone(row) : this.#undo(row));
+    } catch (error) {
+      notify('error', t('notSaved', { reason: messageOf(error) }));
+    } finally {
+      this.#busy.delete(row.id);
+    }
+  }
+
+  async undoLast(): Promise<void> {
+    const last = this.#done.at(-1);
+    if (last !== undefined) await this.toggle(last);
+  }
+
+  async #markDone(row: Row): Promise<void> {
+    const { changed, date } = await this.#app.client.markDone(occurrenceOf(row.item));
+    if (changed) this.#done = [...this.#done, { ...row, done: { next: date === row.item.date ? null : date } }];
+    else notify('info', t('changedMeanwhile'));
+    void this.query.refresh();
+  }
+
+  async #undo({ id, item }: Row): Promise<void> {
+    const { date } = await this.#app.client.undoDone(occurrenceOf(item));
+    if (date !== item.date) return notify('info', t('cannotUndo'));
+    // Fetching first keeps the row, and so the focus, in place.
+    await this.query.refresh();
+    this.#done = this.#done.filter((row) => row.id !== id);
+  }
+}
+
+function occurrenceOf({ bucket, key, field, date }: Occurrence): Occurrence {
+  return { bucket, key, field, date };
+}
+
+/** Sorts by date. */
+function idOf({ bucket, key, field, date }: Occurrence): string {
+  return [date, bucket, key, field].join('\0');
+}
