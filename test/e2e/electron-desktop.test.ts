@@ -136,6 +136,38 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.stop();
   });
 
+  test('RM-16 reminders raise a notification while the window is closed', async () => {
+    const desktop = await launch('tray');
+    const { app, page } = desktop;
+    await catchNotifications(app);
+    await answerMessageBox(app, 0);
+    await untilState(page, { tray: true });
+    await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible() === false);
+    const item = { bucket: 'shop', key: 'a/Lathe', field: 'f', date: '2027-04-03', label: 'Oil', inDays: -2 };
+    const remind = async (count: number): Promise<void> => {
+      await call(page, 'answers', { takeReminders: { count, items: [{ ...item, person: null }] } });
+      await call(page, 'emit', { type: 'due' });
+    };
+    await remind(1);
+    await untilIn(app, () => globalThis.shownNotifications.length === 1);
+    await ask(page, { type: 'change', change: { keyNames: false } });
+    await untilState(page, { keyNames: false });
+    await remind(9);
+    await untilIn(app, () => globalThis.shownNotifications.length === 2);
+    const shown = await app.evaluate(() => globalThis.shownNotifications.map(({ title, body }) => `${title}: ${body}`));
+    assert.deepEqual(shown, [
+      'One date is due: Lathe: Oil, 2 days overdue',
+      '9 dates are due: Open Ringleaf to see what is due.',
+    ]);
+    await app.evaluate(() => globalThis.shownNotifications[0]?.click());
+    await untilShown(() => page.url() === 'app://ringleaf/#/keys/shop/a%2FLathe');
+    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible() === true);
+    await app.evaluate(() => globalThis.shownNotifications[1]?.click());
+    await untilShown(() => page.url() === 'app://ringleaf/#/due');
+    await desktop.stop();
+  });
+
   test('DM-1 conflicts raise no notification while notifications are paused', async () => {
     const desktop = await launch('no-tray', {
       status: STATUS,

@@ -33,6 +33,8 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   const watch = new MemberWatch({
     onUnstored: () => undefined,
     onFacts: () => undefined,
+    canNotify: () => false,
+    onReminders: () => undefined,
     onConflicts: (keys) => onNews(keys.map(({ key }) => key)),
   });
   let receive: (data: unknown) => void = () => undefined;

@@ -34,6 +34,7 @@ test('PH-2 a phone is offered only the screens and commands it may use', () => {
       'bucket:notes',
       'keys',
       'tags',
+      'due',
       'conflicts',
       'history',
       'new-key',

@@ -60,6 +60,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'copies',
     'delete',
     'deleteRecord',
+    'due',
     'duplicate',
     'findRecord',
     'get',
@@ -71,6 +72,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'keys',
     'links',
     'madeFolders',
+    'markDone',
     'members',
     'mergeItself',
     'merging',
@@ -98,6 +100,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
     'tagged',
     'tags',
     'titles',
+    'undoDone',
     'undoJob',
   ]);
 });

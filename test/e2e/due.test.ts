@@ -1,0 +1,69 @@
+/** Tests the Due screen, its menu entry and its toast. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { addDays, localDay } from '../../main/reminders/days.ts';
+import { soon } from '../cluster/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { pathOf, writeInTurn } from './apart.ts';
+import { assertUsable, close, runCommand } from './browser.ts';
+import { PEOPLE, setStage } from './stage.ts';
+import { screenshot, screenshotThemes } from './story.ts';
+
+const stage = setStage(2);
+const day = (inDays: number): string => addDays(localDay(Date.now()), inDays);
+
+test('RM-17 RM-18 Due appears with the first reminder, and marks dates as done', TIMEOUT, async () => {
+  const machines = {
+    Lathe: { service: day(-12), who: PEOPLE[0].person },
+    'Band saw': { service: day(0) },
+    Compressor: { service: day(9) },
+    Forklift: { service: day(-1), who: PEOPLE[1].person },
+  };
+  for (const [key, record] of Object.entries(machines)) {
+    const versions = [JSON.stringify(record)];
+    await writeInTurn(stage.members, { bucket: 'Machines', key, contentType: 'application/json', versions });
+  }
+  const opened = await stage.open();
+  const { page } = opened;
+  await runCommand(page, 'Due');
+  await page.getByText('No reminders yet').waitFor();
+  await page.getByTestId('nav-due').waitFor();
+  await page.getByTestId('nav-team').click();
+  await page.getByTestId('nav-due').waitFor({ state: 'detached' });
+
+  const reminder = { person: 'who', repeat: { every: 26, unit: 'week' } };
+  const columns = [
+    { field: 'service', label: 'Service', kind: 'date', reminder },
+    { field: 'who', label: 'Who', kind: 'person' },
+  ];
+  await stage.member(1).ask('PUT', '/v1/buckets/Machines/columns', { body: JSON.stringify({ columns }) });
+  const count = page.getByTestId('nav-due-count');
+  await count.filter({ hasText: '2' }).waitFor();
+  await page.getByText('Lathe: Service, 12 days overdue; Band saw: Service, due today').waitFor();
+  await screenshot(page, 'due-toast');
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+
+  const titles = (group: string) => page.getByTestId(`due-${group}`).getByRole('link').allInnerTexts();
+  const listed = () => Promise.all(['overdue', 'today', 'coming'].map(titles));
+  await soon(async () => assert.deepEqual(await listed(), [['Lathe'], ['Band saw'], ['Compressor']]));
+  await page.getByTestId('due-for').selectOption({ label: 'Whole team' });
+  await soon(async () => assert.deepEqual(await titles('overdue'), ['Lathe', 'Forklift']));
+
+  const stored = async () => (await stage.member(1).ask('GET', pathOf('Machines', 'Lathe'))).json().service;
+  await page.getByRole('button', { name: /^Done: Lathe/ }).press('Enter');
+  await count.filter({ hasText: '1' }).waitFor();
+  assert.equal(await stored(), day(26 * 7 - 12));
+  await screenshotThemes(page, 'due');
+  await page.keyboard.press('Control+z');
+  await count.filter({ hasText: '2' }).waitFor();
+  assert.equal(await stored(), day(-12));
+
+  await page.getByRole('button', { name: /^Done: Band saw/ }).click();
+  await page.getByTestId('due-undo').waitFor();
+  await assertUsable(page, 'due');
+  await page.setViewportSize({ width: 390, height: 760 });
+  await screenshot(page, 'due-narrow');
+  await page.getByRole('link', { name: 'Compressor' }).click();
+  await page.waitForURL(/#\/keys\/Machines\/Compressor$/);
+  await close(opened);
+});
