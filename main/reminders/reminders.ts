@@ -136,7 +136,9 @@ export class Reminders {
     for (const close of this.#closers) close();
   }
 
-  async #derive(days: number): Promise<{
+  async #derive(
+    days: number,
+  ): Promise<{
     readonly today: string;
     readonly columns: readonly ReminderColumn[];
     readonly found: readonly Derived[];

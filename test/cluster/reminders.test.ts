@@ -69,7 +69,7 @@ test('RM-7 RM-8 RM-10 done and undo are shared, and survive a rename', TIMEOUT, 
     });
   assert.equal((await done(ben(), path('lathe'), 'service', '2020-01-31')).json().changed, false);
 
-  cli('mv', 'auto', 'lathe', 'mill');
+  cli('mv', 'auto', 'lathe', 'auto', 'mill');
   await soon(async () => assert.deepEqual(await dueAt(ben()), ['mill 2020-02-29']));
   assert.equal(cli('undone', 'auto', 'mill', 'service', '2019-12-31'), 'nothing changed; the date is 2020-02-29\n');
   cli('undone', 'auto', 'mill', 'service', '2020-01-31');

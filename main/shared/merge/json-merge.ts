@@ -150,9 +150,13 @@ function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): 
   return list === undefined ? verdict : { state: 'auto', rule: 'parts-changed', by, take: cellOf(list) };
 }
 
+/** A date, or a reminder's state. Two people who set the same date do not mean a sum. */
+const DATE = /^(?:done |nominal )?\d{4}-\d{2}-\d{2}$/;
+
 /** True if the new value is a number, or differs from the old one in a number of its text or of an entry. */
 function changesNumber(before: Cell | undefined, after: Cell): boolean {
   if (after.is === 'value' && typeof after.value === 'number') return true;
+  if (after.is === 'value' && typeof after.value === 'string' && DATE.test(after.value)) return false;
   const [old, next] = [new Set(partsOf(before)), new Set(partsOf(after))];
   return (
     withOtherNumbers(

@@ -77,7 +77,10 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
     },
     /** No record deletes the key, and several are siblings. */
     put(key: string, ...records: readonly object[]) {
-      const values = records.map((one) => ({ bytes: Buffer.from(JSON.stringify(one)), contentType: 'application/json' }));
+      const values = records.map((one) => ({
+        bytes: Buffer.from(JSON.stringify(one)),
+        contentType: 'application/json',
+      }));
       index.add([{ bucket: BUCKET, key, partition: 0, leaf: 0, hash: new Uint8Array(8), values }]);
       onNotice({ kind: 'put', bucket: BUCKET, key, context: () => '', by: 'Ben', writtenAt: 0 });
     },
