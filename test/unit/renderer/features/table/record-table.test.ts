@@ -2,7 +2,8 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params, RecordPage } from '../../../../../main/contract/index.ts';
+import type { ColumnSpec, Params, RecordPage } from '../../../../../main/contract/index.ts';
+import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { tablePorts, type Declarations } from './table-ports.ts';
 
@@ -113,5 +114,99 @@ test('TB-13 filters combine, and edited rows stay visible', async () => {
   assert.deepEqual(names(table), ['c']);
   table.showAll();
   assert.deepEqual([names(table), table.isFiltered], [['a', 'b', 'c'], false]);
+  table.close();
+});
+
+const STOCK = new Map<string, object>([
+  ['Bolt', { stock: 12, price: 0.1, size: 'large', old: 'x' }],
+  ['Glue', { stock: 2, price: 4.5, size: 'small', old: 'x', note: 'keep cool' }],
+  ['Nail', { stock: 'many', price: 0.05, size: 'large' }],
+  ['Tape', { stock: 3, price: 1.2 }],
+]);
+const COLUMNS: readonly ColumnSpec[] = [
+  { field: 'size', label: 'Size', kind: 'choice', choices: ['small', 'large'] },
+  { field: 'stock', label: 'In stock', kind: 'count' },
+  { field: 'price', label: 'Price', kind: 'money', currency: 'EUR', hidden: true },
+  { field: 'old', label: 'Old', kind: 'text', deleted: true },
+  { field: 'value', label: 'Value', kind: 'formula', formula: 'stock * price' },
+  { field: 'low', label: 'Low', kind: 'formula', formula: 'stock < 5' },
+];
+
+async function openStock(records = new Map(STOCK), declarations: Declarations = { columns: COLUMNS }) {
+  const opened = setUp(records, declarations);
+  await soon(async () => assert.equal(opened.table.loading, false));
+  const texts = (name: string): unknown[] =>
+    opened.table.shown.map((row) => opened.table.allColumns.find((column) => column.name === name)?.textOf(row));
+  return { ...opened, texts };
+}
+
+test('TB-70 declared columns come first, without hidden and deleted ones', async () => {
+  const { table } = await openStock();
+  const labels = (): string[] => table.columns.map(({ label }) => label);
+  assert.deepEqual(labels(), ['Name', 'Size', 'In stock', 'Value', 'Low', 'note']);
+  assert.deepEqual(table.declare(), [{ column: 'note', set: { label: 'note', kind: 'text' } }]);
+  table.fields = ['price', 'old', 'size'];
+  assert.deepEqual(labels(), ['Name', 'Price', 'Size']);
+  table.setWidth('price', 300);
+  assert.equal(table.columns[1]?.widthPx, 300);
+  table.close();
+});
+
+test('TB-70 a declared column stays when its first value equals the name', async () => {
+  const records = new Map<string, object>([['Bolt', {}]]);
+  const { table, tell, texts } = await openStock(records, {
+    columns: [{ field: 'kind', label: 'Kind', kind: 'text' }],
+  });
+  records.set('Bolt', { kind: 'Bolt' });
+  tell('Bolt');
+  await soon(async () => assert.deepEqual(texts('kind'), ['Bolt']));
+  table.close();
+});
+
+test('TB-71 formulas are sorted, filtered and searched by their results', async () => {
+  const { table, texts } = await openStock();
+  table.sortBy('value');
+  assert.deepEqual(texts('value'), ['1.2', '3.6', '9', '#VALUE!']);
+  await table.schema.change([{ column: 'value', set: { formula: '0 - stock' } }]);
+  await soon(async () => assert.deepEqual(names(table), ['Bolt', 'Tape', 'Glue', 'Nail']));
+  table.filterColumn('low', { kind: 'values', values: new Set(['true']) });
+  assert.deepEqual(names(table), ['Tape', 'Glue']);
+  await table.schema.change([{ column: 'low', set: { deleted: true } }]);
+  assert.equal(table.shown.length, 4, 'the filter of a deleted column hides nothing');
+  table.filter = '-12';
+  assert.deepEqual(names(table), ['Bolt']);
+  table.close();
+});
+
+test('TB-71 a link is sorted and searched by the linked title', async () => {
+  const [first = '', second = ''] = [1, 2].map((byte) => spellRecordId(new Uint8Array(RANDOM_LETTERS).fill(byte)));
+  const ids = new Map([
+    [first, { bucket: 'b', key: 'Tape' }],
+    [second, { bucket: 'b', key: 'Glue' }],
+  ]);
+  const records = new Map([...STOCK, ['Bolt', { with: first }], ['Nail', { with: second }]]);
+  const { table, texts } = await openStock(records, { columns: [{ field: 'with', label: 'With', kind: 'link' }], ids });
+  table.sortBy('with');
+  await soon(async () => assert.deepEqual(texts('with'), ['Glue', 'Tape', '', '']));
+  table.filter = 'glue';
+  assert.deepEqual(names(table), ['Nail', 'Glue']);
+  table.close();
+});
+
+test('TB-72 groups follow the order of choices, and rows change groups', async () => {
+  const records = new Map(STOCK);
+  const { table, tell } = await openStock(records);
+  table.groupBy = 'size';
+  const groups = (): string[] =>
+    table.groups.map(
+      ({ label, from, count }) =>
+        `${label}: ${names(table)
+          .slice(from, from + count)
+          .join()}`,
+    );
+  assert.deepEqual(groups(), ['small: Glue', 'large: Bolt,Nail', ': Tape']);
+  records.set('Tape', { size: 'small' });
+  tell('Tape');
+  await soon(async () => assert.deepEqual(groups(), ['small: Glue,Tape', 'large: Bolt,Nail']));
   table.close();
 });

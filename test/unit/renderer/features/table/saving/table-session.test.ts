@@ -267,6 +267,7 @@ test('TB-6 invalid input is reported if its cell is gone', async () => {
   const later = {
     ...app,
     client: {
+      ...tablePorts(app.client.rows).client,
       ...app.client,
       rows: async (params: Params<'rows'>) => ({ ...(await app.client.rows(params)), rows: [] }),
     },
