@@ -55,5 +55,5 @@ export function isScreenOnPhone(screen: Screen): boolean {
 }
 
 export function isCommandOnPhone({ id, kind }: { readonly id: string; readonly kind: string }): boolean {
-  return kind === 'key' || /^(bucket|favourite):/.test(id) || COMMANDS.has(id);
+  return kind === 'key' || /^(bucket|favourite|view):/.test(id) || COMMANDS.has(id);
 }

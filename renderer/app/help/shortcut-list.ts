@@ -142,6 +142,17 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
     ],
   },
   {
+    title: t('boardAndCalendar'),
+    rows: [
+      row('↑ ↓ ← →', t('otherCard')),
+      row('Enter', t('open')),
+      row('Alt ← →', t('moveCardAcross')),
+      row('Alt ↑ ↓', t('moveCardByWeek')),
+      row('Mod Z', t('undo')),
+      row('Esc', t('cancelDrag')),
+    ],
+  },
+  {
     title: t('historyAndTrash'),
     rows: [
       row('j', t('next')),

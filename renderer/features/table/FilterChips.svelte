@@ -14,7 +14,7 @@
 
 <ul aria-label={t('filters')} data-testid="filter-chips">
   {#each table.columnFilters as [name, filter] (name)}
-    {@const words = `${visible(name)}: ${visible(filterLabel(filter))}`}
+    {@const words = `${visible(table.schema.column(name)?.label ?? name)}: ${visible(filterLabel(filter))}`}
     <li>
       <button
         type="button"
@@ -34,8 +34,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);
-    padding: var(--space-2) var(--space-4);
-    border-bottom: 1px solid var(--line);
+    padding: var(--space-2) var(--space-1);
   }
   button {
     display: flex;

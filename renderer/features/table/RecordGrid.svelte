@@ -12,12 +12,13 @@
   import type { TableSession } from './saving/table-session.svelte.ts';
   import type { TableTyping } from './saving/table-typing.svelte.ts';
   import { asRecords, pasteConverter } from './pasted-values.ts';
-  import type { TableRow } from './rows.ts';
   import KeyMenu, { type MenuItem } from '../folders/KeyMenu.svelte';
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
   import { isToggle } from '../../../main/shared/fields/record.ts';
+  import { isGroup, keyOfLine, lineOfRow, linesOf, rowOfLine, type Line } from './views/groups/grid-lines.ts';
+  import SumRow from './views/groups/SumRow.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -34,7 +35,9 @@
   const { table, selection: mark, editing } = untrack(() => session);
   const { bucket } = table;
   /** The header stays visible without matches, because it holds the filter popover. */
-  const hasNoMatches = $derived(table.shown.length === 0);
+  const hasNoMatches = $derived(table.shown.length === 0 && table.rows.length > 0);
+  const lines = $derived(linesOf(table.shown, table.groups));
+  const isGrouped = $derived(table.groups.length > 0);
   let newName = $state<HTMLInputElement>();
 
   /** Touch screens get taller rows. */
@@ -180,13 +183,15 @@
     if (cellAt(event) !== null) records.edit();
   }
 
-  /** Scrolls the moving end of the selection into view, clear of the sticky header and name column. */
+  /** Scrolls the moving end of the selection into view, clear of the sticky header, total and name column. */
   $effect(() => {
     const { index, column } = mark.head;
     if (scroller === undefined || index < 0) return;
-    const top = index * ROW_PX;
-    const roomPx = scroller.clientHeight - 2 * ROW_PX;
-    if (top < scroller.scrollTop) scroller.scrollTop = top;
+    const groups = untrack(() => table.groups);
+    const top = lineOfRow(groups, index) * ROW_PX;
+    const headingTop = groups.some(({ from }) => from === index) ? top - ROW_PX : top;
+    const roomPx = scroller.clientHeight - (groups.length > 0 ? 3 : 2) * ROW_PX;
+    if (headingTop < scroller.scrollTop) scroller.scrollTop = headingTop;
     else if (top > scroller.scrollTop + roomPx) scroller.scrollTop = top - roomPx;
     const widths = untrack(() => table.columns.map((one) => one.widthPx));
     if (column === 0) return;
@@ -206,7 +211,7 @@
     tabindex="0"
     aria-multiselectable="true"
     aria-label={t('recordsIn', { folder: visible(bucket) })}
-    aria-rowcount={table.shown.length + 1}
+    aria-rowcount={isGrouped ? lines.length + 3 : lines.length + 1}
     aria-colcount={table.columns.length}
     aria-activedescendant={mark.index < 0 ? undefined : idOf(mark.index, mark.column)}
     style:--row-height={`${ROW_PX}px`}
@@ -226,29 +231,40 @@
       {#if scroller !== undefined}
         <Virtualizer
           scrollRef={scroller}
-          data={table.shown}
-          getKey={({ key }: TableRow) => key}
+          data={lines}
+          getKey={keyOfLine}
           itemSize={ROW_PX}
           startMargin={ROW_PX}
-          keepMounted={editing.typed === null || mark.index < 0 ? [] : [mark.index]}
+          keepMounted={editing.typed === null || mark.index < 0 ? [] : [lineOfRow(table.groups, mark.index)]}
         >
-          {#snippet children(row: TableRow, index: number)}
-            <RecordRow
-              {bucket}
-              {row}
-              {index}
-              columns={table.columns}
-              active={index === mark.index ? mark.column : -1}
-              chosen={mark.isRange && index >= mark.area.top && index <= mark.area.bottom
-                ? [mark.area.left, mark.area.right]
-                : null}
-              isOpen={row.key === openKey}
-              marks={typing.marksIn(row)}
-              {idOf}
-              {editing}
-              onLeave={leaveCell}
-              onFill={() => records.fill()}
-            />
+          {#snippet children(row: Line, line: number)}
+            {#if isGroup(row)}
+              <SumRow
+                label={row.label || t('emptyChoice')}
+                rows={table.shown.slice(row.from, row.from + row.count)}
+                columns={table.columns}
+                rowIndex={line + 2}
+              />
+            {:else}
+              {@const index = rowOfLine(table.groups, line)}
+              <RecordRow
+                {bucket}
+                {row}
+                {index}
+                {line}
+                columns={table.columns}
+                active={index === mark.index ? mark.column : -1}
+                chosen={mark.isRange && index >= mark.area.top && index <= mark.area.bottom
+                  ? [mark.area.left, mark.area.right]
+                  : null}
+                isOpen={row.key === openKey}
+                marks={typing.marksIn(row)}
+                {idOf}
+                {editing}
+                onLeave={leaveCell}
+                onFill={() => records.fill()}
+              />
+            {/if}
           {/snippet}
         </Virtualizer>
         {#if !hasNoMatches}<NewRow
@@ -258,6 +274,13 @@
             beyond={(block) => cellsBeyond(table, block)}
             onLeave={() => scroller?.focus()}
             bind:field={newName}
+          />{/if}
+        {#if isGrouped}<SumRow
+            label={t('total')}
+            rows={table.shown}
+            columns={table.columns}
+            rowIndex={lines.length + 3}
+            isTotal
           />{/if}
       {/if}
     </div>
@@ -279,6 +302,7 @@
     overflow: auto;
     /* Makes `cqi` units relative to the visible width. */
     container-type: inline-size;
+    scroll-padding-bottom: var(--row-height);
     overflow-anchor: none;
     contain: strict;
   }

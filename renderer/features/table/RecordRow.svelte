@@ -17,6 +17,8 @@
     bucket: string;
     row: TableRow;
     index: number;
+    /** The position in the grid, which also counts the headings of groups. */
+    line: number;
     columns: readonly Column[];
     /** The index of the active column, or -1 if another row is active. */
     active: number;
@@ -32,7 +34,8 @@
     /** Writes the editor's input to all selected cells. */
     onFill: () => void;
   }
-  let { bucket, row, index, columns, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill }: Props = $props();
+  let { bucket, row, index, line, columns, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill }: Props =
+    $props();
 
   const app = getApp();
   const isChosen = (at: number): boolean => chosen !== null && at >= chosen[0] && at <= chosen[1];
@@ -41,7 +44,7 @@
 <div
   class={['row', { open: isOpen, conflict: row.inConflict }]}
   role="row"
-  aria-rowindex={index + 2}
+  aria-rowindex={line + 2}
   data-testid="record"
   data-key={row.key}
 >

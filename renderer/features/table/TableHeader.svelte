@@ -9,16 +9,19 @@
   import BucketMenu from '../folders/BucketMenu.svelte';
   import FolderChoice from '../folders/FolderChoice.svelte';
   import ViewSwitch from '../folders/ViewSwitch.svelte';
+  import type { TableViews } from './views/table-views.svelte.ts';
+  import ViewOptions from './views/ViewOptions.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
+    views: TableViews;
     folder: FolderView;
     filterField: HTMLInputElement | undefined;
     /** Moves the focus from the search field to the grid. */
     onLeave: () => void;
   }
-  let { table, folder, filterField = $bindable(), onLeave }: Props = $props();
+  let { table, views, folder, filterField = $bindable(), onLeave }: Props = $props();
   const app = getApp();
 
   function onkeydown(event: KeyboardEvent): void {
@@ -50,6 +53,7 @@
   >
     <Plus />{t('new')}
   </Button>
+  <ViewOptions {table} {views} />
   <ViewSwitch {folder} />
   <BucketMenu bucket={table.bucket} />
 </header>

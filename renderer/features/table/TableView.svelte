@@ -17,13 +17,17 @@
   import { NAME_COLUMN } from './rows.ts';
   import RemoveFolder from '../folders/RemoveFolder.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
-  import FilterChips from './FilterChips.svelte';
   import BulkEditDialog from './BulkEditDialog.svelte';
   import PrintedTable from './PrintedTable.svelte';
   import RecordGrid from './RecordGrid.svelte';
   import TableBar from './TableBar.svelte';
   import TableFoot from './TableFoot.svelte';
   import TableHeader from './TableHeader.svelte';
+  import CardLayout from './views/CardLayout.svelte';
+  import { TableViews } from './views/table-views.svelte.ts';
+  import { viewActions } from './views/view-actions.ts';
+  import ViewBar from './views/ViewBar.svelte';
+  import ViewNameDialog from './views/ViewNameDialog.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { t } from './messages.ts';
 
@@ -55,6 +59,27 @@
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
   const records = untrack(() => new SelectionCommands(app, session, deletion, () => scroller?.focus()));
+  const views = untrack(() => new TableViews(table, folder, notify));
+  let section = $state<HTMLElement>();
+  /** Stays true during a reload, so that an empty table keeps the input of its new row. */
+  let hasLoaded = $state(false);
+  const hasContent = $derived(
+    table.rows.length > 0 || (hasLoaded && table.schema.columns.some(({ deleted }) => deleted !== true)),
+  );
+  const hasSelection = $derived(views.layout === 'table' && records.count > 1);
+
+  $effect.pre(() => {
+    void [views.saved, views.isLoading];
+    untrack(() => views.sync());
+  });
+  $effect.pre(() => {
+    if (!table.loading) hasLoaded = table.error === null && table.schema.isLoaded;
+  });
+  $effect(() => app.actions.offer(viewActions(table, views)));
+
+  function focusRecords(): void {
+    (scroller ?? section?.querySelector<HTMLElement>('[data-card]'))?.focus();
+  }
 
   function onWindowKey(event: KeyboardEvent): void {
     const hasModifier =
@@ -82,7 +107,7 @@
   /** Activates the first cell after a spreadsheet import. */
   $effect(() => {
     const { importedInto: arrivedIn, sheet } = app.overlays;
-    if (arrivedIn !== bucket || sheet !== null || scroller === undefined || table.shown.length === 0) return;
+    if (arrivedIn !== bucket || sheet !== null || !scroller || table.shown.length === 0) return;
     app.overlays.importedInto = null;
     untrack(() => mark.set(0, 0));
     // The dialog traps the focus until it is removed.
@@ -95,10 +120,17 @@
 <svelte:window onkeydown={onWindowKey} />
 <PrintedTable {table} isBeside={openKey !== undefined} />
 
-<section class="records" aria-label={t('recordsIn', { folder: visible(bucket) })} data-testid="record-table">
-  <TableHeader {table} {folder} bind:filterField onLeave={() => scroller?.focus()} />
-  {#if table.columnFilters.size > 0}<FilterChips {table} />{/if}
-  {#if table.rows.length > 0}
+<section
+  bind:this={section}
+  class="records"
+  aria-label={t('recordsIn', { folder: visible(bucket) })}
+  data-testid="record-table"
+>
+  <TableHeader {table} {views} {folder} bind:filterField onLeave={focusRecords} />
+  <ViewBar {table} {views} />
+  {#if hasContent && views.layout !== 'table'}
+    <CardLayout {views} {session} {records} {openKey} />
+  {:else if hasContent}
     <RecordGrid {session} {records} {typing} {folder} {openKey} bind:scroller />
   {:else if table.loading || table.error !== null}
     <Unanswered
@@ -131,7 +163,7 @@
       <Button onclick={() => step.stop()}>{t('stop')}</Button>
     </TableBar>
   {/if}
-  {#if records.count > 1}
+  {#if hasSelection}
     <TableBar testid="many">
       <p role="status" data-testid="many-count">
         {records.sum === null
@@ -156,9 +188,10 @@
   <TableFoot
     {table}
     saved={saving.state({ isTyped: editing.isChanged, failed: editing.failed > 0 })}
-    hasChosen={records.count > 1}
+    hasChosen={hasSelection}
   />
 </section>
+{#if views.naming !== null}<ViewNameDialog {views} />{/if}
 {#if records.pendingEdit !== null}
   <BulkEditDialog
     {table}

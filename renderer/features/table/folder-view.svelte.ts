@@ -43,8 +43,13 @@ export class FolderView {
     saveViewSettings(this.#storage, this.#team, this.#folder, { places: columns.map(({ name }) => name) });
   }
 
+  /** Stores the sort order of "All". A saved view has its own. */
   saveSortOrder(order: Order): void {
-    saveViewSettings(this.#storage, this.#team, this.#folder, { order });
+    if (this.settings.openView === undefined) saveViewSettings(this.#storage, this.#team, this.#folder, { order });
+  }
+
+  saveOpenView(openView: string | null): void {
+    saveViewSettings(this.#storage, this.#team, this.#folder, { openView });
   }
 
   /** Picks the default view once, from the first entries that load. */

@@ -25,6 +25,7 @@ export default {
     offlineTitle: 'Die Geräte mit diesem Eintrag sind nicht erreichbar. Er erscheint, sobald sie zurück sind.',
     print: 'Drucken',
     table: 'Tabelle',
+    total: 'Gesamt',
     printedPart: '{ $folder }: { $shown } von { $count }',
 
     records: `{ $count ->

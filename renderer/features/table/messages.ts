@@ -22,6 +22,7 @@ export const t = translator('table', {
   offlineTitle: 'The devices that have it are not here. It fills in when they are.',
   print: 'Print',
   table: 'Table',
+  total: 'Total',
   printedPart: '{ $folder }: { $shown } of { $count }',
 
   records: `{ $count ->

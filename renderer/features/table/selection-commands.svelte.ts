@@ -9,7 +9,7 @@ import { NAME_COLUMN, type TableRow } from './rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { StepNotice } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion.svelte.ts';
-import { addRecords, CreatedRecords, type NewRecordPorts } from './saving/new-record.ts';
+import { addRecords, CreatedRecords, type NewRecordPorts, type Preset } from './saving/new-record.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
@@ -204,11 +204,12 @@ export class SelectionCommands {
   /** Creates one record per row of `block`. Returns the first new row that is displayed, or the first error. */
   async add(
     block: readonly (readonly string[])[],
+    preset?: Preset,
   ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
     const { table, editing, saving } = this.#session;
     const { client } = this.#app;
     const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
-    const { rows, errors } = await addRecords(ports, table, block);
+    const { rows, errors } = await addRecords(ports, table, block, preset);
     const [fault = null] = errors;
     const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
     if (first === undefined) return { first, fault };

@@ -1,4 +1,4 @@
-/** A folder's view settings on this device: list or table, sort order, and column order and widths. */
+/** A folder's view settings on this device: list or table, the open view, sort order, column order and widths. */
 import type { Order } from './rows.ts';
 
 export interface ViewSettings {
@@ -8,6 +8,8 @@ export interface ViewSettings {
   /** The names of the columns, from left to right. */
   readonly places?: readonly string[];
   readonly order?: Order;
+  /** The id of the open saved view. */
+  readonly openView?: string | null;
 }
 
 export type ViewStorage = Pick<Storage, 'getItem' | 'setItem'>;
@@ -18,12 +20,13 @@ export function readViewSettings(storage: ViewStorage, team: string, folder: str
   try {
     const kept: unknown = JSON.parse(storage.getItem(nameOf(team, folder)) ?? '{}');
     if (!isObject(kept)) return {};
-    const { view, widths, places, order } = kept;
+    const { view, widths, places, order, openView } = kept;
     return {
       ...(isView(view) && { view }),
       widths: widthsIn(widths),
       ...(isNames(places) && { places }),
       ...(isOrder(order) && { order }),
+      ...(typeof openView === 'string' && { openView }),
     };
   } catch {
     return {};

@@ -24,6 +24,8 @@ export interface NewRecordPorts {
   readonly put: (params: Params<'put'>) => Promise<WriteResult>;
 }
 
+export type Preset = readonly (readonly [field: string, written: string])[];
+
 export interface Added {
   readonly rows: readonly TableRow[];
   /** An error message for each record that failed. */
@@ -32,14 +34,17 @@ export interface Added {
 
 /**
  * @param block One row per record: its name, then its cells. A cell that is invalid for its column is stored as text.
+ * @param preset Fields that each record starts with.
  */
 export async function addRecords(
   ports: NewRecordPorts,
   table: RecordTable,
   block: readonly (readonly string[])[],
+  preset: Preset = [],
 ): Promise<Added> {
   const [rows, faults]: [TableRow[], string[]] = [[], []];
   const like = recordTemplate(table.rows.slice(-NEIGHBOURS));
+  const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
   const begun = new Set<string>();
   await eachLimit(
     block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
@@ -49,7 +54,7 @@ export async function addRecords(
       // Two concurrent writes with the same name would become siblings.
       if (begun.has(key)) return void faults.push(t('nameTaken', { record: visible(key) }));
       begun.add(key);
-      await addRecord(ports, table.bucket, { key, text: filled(like, table, [key, ...cells]) }).then(
+      await addRecord(ports, table.bucket, { key, text: filled(start, table, [key, ...cells]) }).then(
         (row) => rows.push(row),
         (error: unknown) => faults.push(messageOf(error)),
       );

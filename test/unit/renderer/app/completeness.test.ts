@@ -34,6 +34,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'features/outline/': [],
   'features/folders/': ['Notes & lists'],
   'features/table/': ['Table'],
+  'features/table/views/cards/': ['Board and calendar'],
   'features/history/': ['History and trash'],
   'features/conflicts/': ['Merging'],
   'features/conflicts/Conflict': ['To merge'],

@@ -1,0 +1,200 @@
+<script lang="ts">
+  /** The tabs of a folder's views. A table without views shows the bar only while there is something to save. */
+  import { Copy, Ellipsis, PencilLine, Plus, Trash2 } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import Banner from '../../../ui/Banner.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import FilterChips from '../FilterChips.svelte';
+  import type { RecordTable } from '../record-table.svelte.ts';
+  import { LAYOUT_ICONS } from './layouts.ts';
+  import { t } from './messages.ts';
+  import type { TableViews } from './table-views.svelte.ts';
+
+  interface Props {
+    table: RecordTable;
+    views: TableViews;
+  }
+  let { table, views }: Props = $props();
+
+  const hasTabs = $derived(views.all.length > 0);
+  let tabs = $state<HTMLElement>();
+
+  /** Runs a command whose button disappears, and keeps the focus in the bar. */
+  function settle(command: () => unknown): void {
+    void command();
+    tabs?.querySelector<HTMLElement>('[aria-current=true]')?.focus();
+  }
+
+  $effect(() => {
+    void views.open?.id;
+    tabs?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  });
+</script>
+
+{#snippet saveButtons()}
+  {#if views.isChanged}
+    <div class="save" data-testid="view-changed">
+      {#if views.open !== undefined}<span class="changed" role="status">{t('changed')}</span>{/if}
+      <Button variant="ghost" data-testid="view-reset" onclick={() => settle(() => views.reset())}>{t('reset')}</Button>
+      {#if views.open === undefined}
+        <Button variant="ghost" data-testid="view-save-as" onclick={() => (views.naming = 'new')}>
+          {t('saveAsView')}
+        </Button>
+      {:else}
+        <Button data-testid="view-save" title={t('saveView')} onclick={() => settle(() => views.save())}>
+          {t('save')}
+        </Button>
+      {/if}
+    </div>
+  {/if}
+{/snippet}
+
+{#if hasTabs}
+  <div class="bar" data-testid="view-bar">
+    <div class="views">
+      <nav bind:this={tabs} aria-label={t('views')}>
+        <button
+          type="button"
+          aria-current={views.open === undefined}
+          data-testid="view-tab"
+          onclick={() => views.show(null)}
+        >
+          {t('all')}
+        </button>
+        {#each views.all as { id, name, layout } (id)}
+          {@const Icon = LAYOUT_ICONS[layout]}
+          <button
+            type="button"
+            aria-current={id === views.open?.id}
+            title={visible(name)}
+            data-testid="view-tab"
+            onclick={() => id === views.open?.id || views.show(id)}
+          >
+            <Icon size={14} aria-hidden="true" /><span>{visible(name)}</span>
+          </button>
+        {/each}
+      </nav>
+      <DropdownMenu.Root>
+        <DropdownMenu.Trigger
+          class="menu-trigger"
+          aria-label={t('viewMenu')}
+          title={t('viewMenu')}
+          data-testid="view-menu"
+        >
+          <Ellipsis size={16} aria-hidden="true" />
+        </DropdownMenu.Trigger>
+        <DropdownMenu.Portal disabled>
+          <DropdownMenu.Content class="menu" align="start" sideOffset={4} collisionPadding={12} strategy="fixed">
+            <DropdownMenu.Item class="menu-item" data-testid="view-new" onSelect={() => (views.naming = 'new')}>
+              <Plus size={16} aria-hidden="true" />{t('saveAsView')}
+            </DropdownMenu.Item>
+            {#if views.open !== undefined}
+              <DropdownMenu.Item class="menu-item" data-testid="view-rename" onSelect={() => (views.naming = 'rename')}>
+                <PencilLine size={16} aria-hidden="true" />{t('renameView')}
+              </DropdownMenu.Item>
+              <DropdownMenu.Item class="menu-item" data-testid="view-duplicate" onSelect={() => void views.duplicate()}>
+                <Copy size={16} aria-hidden="true" />{t('duplicateView')}
+              </DropdownMenu.Item>
+              <DropdownMenu.Item class="menu-item" data-testid="view-delete" onSelect={() => void views.remove()}>
+                <Trash2 size={16} aria-hidden="true" />{t('deleteView')}
+              </DropdownMenu.Item>
+            {/if}
+          </DropdownMenu.Content>
+        </DropdownMenu.Portal>
+      </DropdownMenu.Root>
+    </div>
+    {@render saveButtons()}
+  </div>
+{/if}
+{#if table.columnFilters.size > 0 || (views.isChanged && !hasTabs)}
+  <div class="bar">
+    {#if table.columnFilters.size > 0}<FilterChips {table} />{/if}
+    {#if !hasTabs}{@render saveButtons()}{/if}
+  </div>
+{/if}
+{#if views.suspended.length > 0 && !table.loading}
+  <Banner tone="warn" testid="view-suspended">
+    {t('filtersSuspended', {
+      count: views.suspended.length,
+      columns: views.suspended.map(({ field }) => visible(table.schema.column(field)?.label ?? field)).join(', '),
+    })}
+    {#snippet actions()}<Button onclick={() => void views.dropSuspended()}>{t('removeFromView')}</Button>{/snippet}
+  </Banner>
+{/if}
+
+<style>
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    min-height: 2.5rem;
+    padding: 0 var(--space-3);
+    border-bottom: 1px solid var(--line);
+  }
+  .views,
+  .save,
+  nav,
+  nav button {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+  }
+  .views {
+    min-width: 0;
+  }
+  .save {
+    margin-left: auto;
+    font-size: var(--size-s);
+  }
+  nav {
+    padding-block: var(--space-1);
+    overflow-x: auto;
+  }
+  nav button {
+    flex: none;
+    gap: var(--space-2);
+    max-width: 14rem;
+    height: var(--control-height);
+    padding: 0 var(--space-3);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+    cursor: pointer;
+  }
+  nav button:hover {
+    background: var(--surface-hover);
+  }
+  nav button:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  nav button[aria-current='true'] {
+    background: var(--surface-selected);
+    color: var(--text);
+  }
+  nav span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  nav :global(svg) {
+    flex: none;
+  }
+  .changed {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--text-muted);
+  }
+  .changed::before {
+    width: 0.4rem;
+    height: 0.4rem;
+    border-radius: var(--radius-round);
+    background: var(--warn);
+    content: '';
+  }
+</style>

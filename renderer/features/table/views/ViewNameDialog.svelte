@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** Asks for the name of a new view, or for the open view's new name. */
+  import { untrack } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { t } from './messages.ts';
+  import type { TableViews } from './table-views.svelte.ts';
+
+  interface Props {
+    views: TableViews;
+  }
+  let { views }: Props = $props();
+
+  const NAME_MAX = 80;
+  const uid = $props.id();
+  const renamed = untrack(() => (views.naming === 'rename' ? views.open : undefined));
+  let typed = $state(renamed?.name ?? '');
+  let error = $state<string | null>(null);
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    const name = typed.trim();
+    if (name === '') error = t('nameMissing');
+    else if (name.length > NAME_MAX) error = t('nameTooLong', { count: NAME_MAX });
+    else if (name === t('all') || views.all.some((view) => view.name === name && view.id !== renamed?.id))
+      error = t('nameTaken');
+    else {
+      void (renamed === undefined ? views.saveAs(name) : views.rename(name));
+      views.naming = null;
+    }
+  }
+</script>
+
+<Dialog
+  open
+  title={t(renamed === undefined ? 'newViewTitle' : 'renameViewTitle')}
+  description={t('sharedHint')}
+  onClose={() => (views.naming = null)}
+  testid="view-name-dialog"
+>
+  <form id={uid} {onsubmit}>
+    <Field
+      label={t('name')}
+      bind:value={typed}
+      {error}
+      onfocus={(event) => event.currentTarget.select()}
+      oninput={() => (error = null)}
+      data-testid="view-name"
+    />
+  </form>
+  {#snippet footer()}
+    <Button variant="ghost" onclick={() => (views.naming = null)}>{t('cancel')}</Button>
+    <Button variant="primary" type="submit" form={uid}>{t('save')}</Button>
+  {/snippet}
+</Dialog>

@@ -1,0 +1,178 @@
+<script lang="ts">
+  /** The button in a table's header that sets the layout, the grouping and the columns. */
+  import { SlidersHorizontal } from '@lucide/svelte';
+  import { Popover } from 'bits-ui';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import Button from '../../../ui/Button.svelte';
+  import type { RecordTable } from '../record-table.svelte.ts';
+  import { NAME_COLUMN } from '../rows.ts';
+  import { cardColumns } from './layout-columns.ts';
+  import { LAYOUT_ICONS, LAYOUTS } from './layouts.ts';
+  import { t } from './messages.ts';
+  import type { TableViews } from './table-views.svelte.ts';
+
+  interface Props {
+    table: RecordTable;
+    views: TableViews;
+  }
+  let { table, views }: Props = $props();
+
+  const uid = $props.id();
+  let isOpen = $state(false);
+  const columns = $derived(
+    table.allColumns.filter(({ name }) => name !== NAME_COLUMN && name !== views.byColumn?.name),
+  );
+  const chosen = $derived(
+    (views.layout === 'board' ? cardColumns(table, views.byColumn) : table.columns)
+      .map(({ name }) => name)
+      .filter((name) => name !== NAME_COLUMN),
+  );
+
+  function toggle(field: string): void {
+    const place = (name: string): number => columns.findIndex((column) => column.name === name);
+    table.fields = chosen.includes(field)
+      ? chosen.filter((name) => name !== field)
+      : chosen.toSpliced(chosen.findLastIndex((name) => place(name) < place(field)) + 1, 0, field);
+  }
+
+  function saveAs(): void {
+    [isOpen, views.naming] = [false, 'new'];
+  }
+</script>
+
+<Popover.Root bind:open={isOpen}>
+  <Popover.Trigger class="menu-trigger" aria-label={t('options')} title={t('options')} data-testid="view-options">
+    <SlidersHorizontal size={16} aria-hidden="true" />
+  </Popover.Trigger>
+  <Popover.Portal>
+    <Popover.Content
+      class="popover view-options"
+      role="dialog"
+      aria-label={t('options')}
+      align="end"
+      sideOffset={4}
+      collisionPadding={12}
+      data-testid="view-options-card"
+    >
+      <div class="layouts" role="group" aria-label={t('layout')}>
+        {#each LAYOUTS as layout (layout)}
+          {@const Icon = LAYOUT_ICONS[layout]}
+          <button
+            type="button"
+            aria-pressed={views.layout === layout}
+            data-testid="layout-{layout}"
+            onclick={() => views.layout === layout || views.setLayout(layout)}
+          >
+            <Icon size={18} aria-hidden="true" />{t(layout)}
+          </button>
+        {/each}
+      </div>
+      {#if views.layout === 'table'}
+        <div class="choice">
+          <label for="{uid}-group">{t('groupBy')}</label>
+          <select id="{uid}-group" bind:value={table.groupBy} data-testid="group-by">
+            <option value={null}>{t('noGroups')}</option>
+            {#each columns as { name, label } (name)}<option value={name}>{visible(label)}</option>{/each}
+          </select>
+        </div>
+      {:else if views.byColumn !== undefined}
+        <div class="choice">
+          <label for="{uid}-by">{t(views.layout === 'board' ? 'lanesBy' : 'daysBy')}</label>
+          <select id="{uid}-by" bind:value={() => views.byColumn?.name, (name) => (views.by = name ?? null)}>
+            {#each views.candidates as { name, label } (name)}<option value={name}>{visible(label)}</option>{/each}
+          </select>
+        </div>
+      {/if}
+      {#if views.layout !== 'calendar' && columns.length > 0}
+        <fieldset>
+          <legend>{t(views.layout === 'board' ? 'onCards' : 'columns')}</legend>
+          {#each columns as { name, label } (name)}
+            <label>
+              <input type="checkbox" checked={chosen.includes(name)} onchange={() => toggle(name)} />
+              <span>{visible(label)}</span>
+            </label>
+          {/each}
+        </fieldset>
+      {/if}
+      <Button data-testid="view-options-save" onclick={saveAs}>{t('saveAsView')}</Button>
+    </Popover.Content>
+  </Popover.Portal>
+</Popover.Root>
+
+<style>
+  :global(.popover.view-options) {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    max-height: min(36rem, var(--bits-floating-available-height));
+  }
+  .layouts {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: var(--space-2);
+  }
+  .layouts button {
+    display: grid;
+    justify-items: center;
+    gap: var(--space-1);
+    padding: var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: none;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  .layouts button:hover {
+    background: var(--surface-hover);
+  }
+  .layouts button[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    color: var(--accent);
+  }
+  .choice {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+  }
+  .choice label,
+  legend {
+    padding: 0;
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  select {
+    width: 60%;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  fieldset {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    min-width: 0;
+    padding: var(--space-1) 0 0;
+    border: 0;
+  }
+  fieldset label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: calc(var(--control-height) - 0.25rem);
+    padding: 0 var(--space-1);
+    border-radius: var(--radius-s);
+    cursor: pointer;
+  }
+  fieldset label:hover {
+    background: var(--surface-hover);
+  }
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,90 @@
+/** The part of a view that decides which records appear and how, in a canonical form that can be compared. */
+import type { SavedView, ViewFilter } from '../../../../main/contract/tables.ts';
+import type { ColumnFilter } from '../column-filter.ts';
+import type { Column } from '../columns.ts';
+import { BY_NAME, NAME_COLUMN, type Order } from '../rows.ts';
+
+export type Layout = SavedView['layout'];
+
+/** `null` stands for a property's default. */
+export type Arrangement = { readonly layout: Layout } & {
+  readonly [Name in Exclude<keyof SavedView, 'id' | 'name' | 'layout'>]-?: NonNullable<SavedView[Name]> | null;
+};
+export type Property = keyof Arrangement;
+
+export const PLAIN: Arrangement = {
+  layout: 'table',
+  by: null,
+  search: null,
+  filters: null,
+  sort: null,
+  groupBy: null,
+  fields: null,
+};
+export const PROPERTIES = Object.keys(PLAIN) as readonly Property[];
+
+type KnownColumn = Pick<Column, 'name' | 'spec' | 'type' | 'isNumeric'>;
+
+export function differences(a: Arrangement, b: Arrangement): readonly Property[] {
+  return PROPERTIES.filter((name) => JSON.stringify(a[name]) !== JSON.stringify(b[name]));
+}
+
+export function pick(arrangement: Arrangement, properties: readonly Property[]): Partial<Arrangement> {
+  return Object.fromEntries(properties.map((name) => [name, arrangement[name]]));
+}
+
+/** A saved view without the settings that these columns cannot apply. The saved view keeps those settings. */
+export function arrangementOf(view: SavedView, columns: readonly KnownColumn[]): Arrangement {
+  const has = (field: string): boolean => field === NAME_COLUMN || columns.some(({ name }) => name === field);
+  const { layout, by, search = '', filters = [], sort, groupBy, fields } = view;
+  return {
+    layout,
+    by: by ?? null,
+    search: search.trim() || null,
+    filters: viewFilters(columnFilters(filters.filter((filter) => isApplicable(filter, columns)))),
+    sort: sort !== undefined && has(sort.field) ? sortOf(orderOf(sort)) : null,
+    groupBy: groupBy !== undefined && has(groupBy) ? groupBy : null,
+    fields: fields?.filter(has) ?? null,
+  };
+}
+
+/** The filters whose column was deleted, or has a kind with another type of filter. */
+export function suspendedFilters({ filters = [] }: SavedView, columns: readonly KnownColumn[]): readonly ViewFilter[] {
+  return filters.filter((filter) => !isApplicable(filter, columns));
+}
+
+function isApplicable({ field, kind }: ViewFilter, columns: readonly KnownColumn[]): boolean {
+  const column = columns.find(({ name }) => name === field);
+  if (column === undefined) return false;
+  // Undeclared columns and formulas can hold values of any kind.
+  if (column.type === undefined || column.spec?.kind === 'formula') return true;
+  return kind === column.type.filter || (kind === 'numbers' && column.isNumeric);
+}
+
+export function viewFilters(filters: ReadonlyMap<string, ColumnFilter>): Arrangement['filters'] {
+  if (filters.size === 0) return null;
+  return [...filters]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([field, filter]): ViewFilter => {
+      if (filter.kind === 'values') return { field, kind: 'values', values: [...filter.values].toSorted() };
+      if (filter.kind === 'days') return { field, kind: 'days', from: filter.from, to: filter.to };
+      return { field, kind: 'numbers', from: filter.from, to: filter.to };
+    });
+}
+
+export function columnFilters(filters: Arrangement['filters']): ReadonlyMap<string, ColumnFilter> {
+  return new Map(
+    (filters ?? []).map(({ field, ...filter }) => [
+      field,
+      filter.kind === 'values' ? { kind: 'values', values: new Set(filter.values) } : filter,
+    ]),
+  );
+}
+
+export function sortOf({ column, isDown }: Order): Arrangement['sort'] {
+  return column === NAME_COLUMN && !isDown ? null : { field: column, descending: isDown };
+}
+
+export function orderOf(sort: Arrangement['sort']): Order {
+  return sort === null ? BY_NAME : { column: sort.field, isDown: sort.descending };
+}

@@ -1,0 +1,127 @@
+<script lang="ts">
+  /** Contains the cards of a board or a calendar, and handles their keys and dragging. */
+  import { tick, type Snippet } from 'svelte';
+  import { visible } from '../../../../../main/shared/visible.ts';
+  import type { TableRow } from '../../rows.ts';
+  import type { SelectionCommands } from '../../selection-commands.svelte.ts';
+  import { CardDrag } from './card-drag.svelte.ts';
+  import type { CardMoves } from './card-moves.svelte.ts';
+
+  interface Props {
+    label: string;
+    /** Explains the keys that move a card to screen readers. */
+    keysHint: string;
+    rows: readonly TableRow[];
+    moves: CardMoves;
+    records: SelectionCommands;
+    onDrop: (row: TableRow, place: string) => void;
+    /** Moves a card by keyboard. One of `across` and `down` is -1 or 1, and the other is 0. */
+    onStep: (row: TableRow, across: number, down: number) => void;
+    /** Receives the place under a dragged card. */
+    children: Snippet<[string | undefined]>;
+  }
+  let { label, keysHint, rows, moves, records, onDrop, onStep, children }: Props = $props();
+
+  const STEPS: Readonly<Record<string, readonly [across: number, down: number]>> = {
+    ArrowLeft: [-1, 0],
+    ArrowRight: [1, 0],
+    ArrowUp: [0, -1],
+    ArrowDown: [0, 1],
+  };
+  const uid = $props.id();
+  let root = $state<HTMLElement>();
+  const drag = new CardDrag((key, place) => {
+    const row = rows.find((other) => other.key === key);
+    if (row !== undefined) onDrop(row, place);
+    void focusCard(key);
+  });
+  const overPlace = $derived(drag.dragged?.place);
+  const cardsIn = (parent: Element | undefined): readonly HTMLElement[] => [
+    ...(parent?.querySelectorAll<HTMLElement>('[data-card]') ?? []),
+  ];
+
+  /** A card that moves gets a new element, which needs the focus again. */
+  async function focusCard(key: string): Promise<void> {
+    await tick();
+    (cardsIn(root).find(({ dataset }) => dataset['card'] === key) ?? root)?.focus();
+  }
+
+  function focusNeighbour(card: HTMLElement, across: number, down: number): void {
+    const lists = [...(root?.querySelectorAll('[data-cards]') ?? [])].map(cardsIn).filter(({ length }) => length > 0);
+    const list = lists.findIndex((cards) => cards.includes(card));
+    const target = across === 0 ? lists.flat() : (lists[list + across] ?? []);
+    const index = across === 0 ? target.indexOf(card) + down : (lists[list]?.indexOf(card) ?? 0);
+    target[Math.min(index, target.length - 1)]?.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    const card = event.target;
+    if (!(card instanceof HTMLElement) || card instanceof HTMLInputElement) return;
+    const key = card.dataset['card'];
+    const step = STEPS[event.key];
+    const row = rows.find((other) => other.key === key);
+    if (event.ctrlKey || event.metaKey) {
+      if (!records.handleUndoKey(event)) return;
+    } else if (step === undefined) return;
+    else if (row === undefined) cardsIn(root)[0]?.focus();
+    else if (event.altKey) onStep(row, ...step);
+    else focusNeighbour(card, ...step);
+    event.preventDefault();
+    if (row !== undefined && (event.altKey || event.ctrlKey || event.metaKey)) void focusCard(row.key);
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<div
+  bind:this={root}
+  class={['surface', { dragging: drag.dragged !== null }]}
+  role="group"
+  tabindex="-1"
+  aria-label={label}
+  aria-describedby={uid}
+  {onkeydown}
+  {@attach drag.attach}
+>
+  {@render children(overPlace)}
+  <p id={uid} hidden>{keysHint}</p>
+  <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
+  {#if drag.dragged !== null}
+    {@const { key, x, y } = drag.dragged}
+    <div class="ghost" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">{visible(key)}</div>
+  {/if}
+</div>
+
+<style>
+  .surface {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .surface:focus-visible {
+    box-shadow: none;
+  }
+  .dragging,
+  .dragging :global(*) {
+    cursor: grabbing;
+    user-select: none;
+  }
+  .ghost {
+    position: fixed;
+    top: -2.25rem;
+    left: -1rem;
+    z-index: 30;
+    max-width: 14rem;
+    padding: var(--space-1) var(--space-3);
+    overflow: hidden;
+    border: 1px solid var(--accent);
+    border-radius: var(--radius-m);
+    background: var(--surface-raised);
+    box-shadow: var(--shadow-m);
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    pointer-events: none;
+  }
+</style>

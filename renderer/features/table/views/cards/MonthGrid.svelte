@@ -1,0 +1,127 @@
+<script lang="ts">
+  /** The weeks of a month, with the first records of each day. */
+  import type { Snippet } from 'svelte';
+  import type { TableRow } from '../../rows.ts';
+  import { firstWeekday, formatDay, monthOf, weeksOf } from './days.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    month: string;
+    today: string;
+    days: ReadonlyMap<string, readonly TableRow[]>;
+    /** The day under a dragged card. */
+    overPlace: string | undefined;
+    cards: Snippet<[day: string, compactMax: number]>;
+    /** Lists all records of a day. */
+    onMore: (day: string) => void;
+  }
+  let { month, today, days, overPlace, cards, onMore }: Props = $props();
+
+  /** The lines of a day, including the button for more. */
+  const LINES = 3;
+  const weeks = $derived(weeksOf(month, firstWeekday(new Intl.DateTimeFormat().resolvedOptions().locale)));
+</script>
+
+<table data-testid="calendar" style:--weeks={weeks.length}>
+  <thead>
+    <tr>
+      {#each weeks[0] ?? [] as day (day)}
+        <th scope="col" abbr={formatDay(day, { weekday: 'long' })}>{formatDay(day, { weekday: 'short' })}</th>
+      {/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each weeks as week (week[0])}
+      <tr>
+        {#each week as day (day)}
+          {@const count = days.get(day)?.length ?? 0}
+          {@const shown = count > LINES ? LINES - 1 : LINES}
+          <td
+            class={{ outside: monthOf(day) !== month }}
+            aria-current={day === today ? 'date' : undefined}
+            data-place={day}
+            data-drop={overPlace === day ? '' : undefined}
+          >
+            <time datetime={day}>{t('number', { count: Number(day.slice(-2)) })}</time>
+            {@render cards(day, shown)}
+            {#if count > shown}
+              <button
+                type="button"
+                aria-label={t('moreOn', { count: count - shown, day: formatDay(day, { dateStyle: 'long' }) })}
+                data-testid="calendar-more"
+                onclick={() => onMore(day)}
+              >
+                {t('more', { count: count - shown })}
+              </button>
+            {/if}
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    width: 100%;
+    height: 100%;
+    border-spacing: 0;
+    table-layout: fixed;
+  }
+  th {
+    height: 1.75rem;
+    padding: 0 var(--space-3);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+    text-align: left;
+  }
+  tbody tr {
+    height: calc(100% / var(--weeks));
+  }
+  td {
+    height: 6rem;
+    padding: 2px var(--space-1);
+    border-top: 1px solid var(--line);
+    vertical-align: top;
+  }
+  td + td {
+    border-left: 1px solid var(--line);
+  }
+  .outside {
+    background: var(--bg-sunken);
+    color: var(--text-faint);
+  }
+  time {
+    display: grid;
+    place-items: center;
+    width: 1.5rem;
+    height: 1.5rem;
+    margin-bottom: 2px;
+    border-radius: var(--radius-round);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  [aria-current] time {
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: var(--weight-strong);
+  }
+  button {
+    width: 100%;
+    min-height: 1.5rem;
+    margin-top: 2px;
+    padding: 0 var(--space-2);
+    border: 0;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-align: left;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--surface-hover);
+    color: var(--text);
+  }
+</style>

@@ -1,0 +1,36 @@
+/** Moves cards by editing one cell, so that undo, drafts and conflicts work as they do in the grid. */
+import { visible } from '../../../../../main/shared/visible.ts';
+import { notify } from '../../../../ui/notices.ts';
+import type { Column } from '../../columns.ts';
+import type { TableRow } from '../../rows.ts';
+import { writtenIn } from '../../saving/save-field.ts';
+import type { TableSession } from '../../saving/table-session.svelte.ts';
+import type { Place } from './lanes.ts';
+import { t } from './messages.ts';
+
+export class CardMoves {
+  readonly #session: TableSession;
+  /** The key of the card that was last moved or added. Its list shows it, however long the list is. */
+  lastKey = $state<string | null>(null);
+  /** The text of the live region. */
+  announcement = $state('');
+
+  constructor(session: TableSession) {
+    this.#session = session;
+  }
+
+  /** @returns whether the card moved. */
+  move(row: TableRow, column: Column, { label, value }: Place): boolean {
+    const written = value === undefined ? undefined : JSON.stringify(value);
+    if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
+    else if (row.inConflict) notify('info', t('moveConflict'));
+    else if (row.text === undefined) notify('info', t('moveOffline'));
+    else if (written !== writtenIn(row, column.name)) {
+      void this.#session.editing.changeMany({ changes: [{ seen: row, column: column.name, written }], leftOut: 0 });
+      this.lastKey = row.key;
+      this.announcement = t('moved', { record: visible(row.key), place: visible(label) });
+      return true;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,80 @@
+/** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
+import { dateFormat } from '../../../../ui/date-format.ts';
+import type { Column } from '../../columns.ts';
+import type { TableRow } from '../../rows.ts';
+
+/** Stands for the day of records whose value is empty or no date. */
+export const NO_DATE = '';
+export const WEEK_DAYS = 7;
+const DAY_MS = 86_400_000;
+const MONDAY = 1;
+/** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
+const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
+
+const dayAt = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+
+export const monthOf = (day: string): string => day.slice(0, 7);
+
+export function addDays(day: string, count: number): string {
+  return dayAt(Date.parse(day) + count * DAY_MS);
+}
+
+export function addMonths(month: string, count: number): string {
+  const first = new Date(`${month}-01`);
+  return monthOf(dayAt(first.setUTCMonth(first.getUTCMonth() + count)));
+}
+
+export function formatDay(day: string, options: Intl.DateTimeFormatOptions): string {
+  return dateFormat({ ...options, timeZone: 'UTC' }).format(Date.parse(day));
+}
+
+/** The first day of the week, from 1 for Monday to 7 for Sunday. Monday if the browser does not know it. */
+export function firstWeekday(locale: string): number {
+  const info: Intl.Locale & { getWeekInfo?: () => { readonly firstDay: number } } = new Intl.Locale(locale);
+  return info.getWeekInfo?.().firstDay ?? MONDAY;
+}
+
+/** The whole weeks that cover a month. */
+export function weeksOf(month: string, firstDay: number): readonly (readonly string[])[] {
+  const first = `${month}-01`;
+  const before = (new Date(first).getUTCDay() - firstDay + WEEK_DAYS) % WEEK_DAYS;
+  const length = Number(addDays(`${addMonths(month, 1)}-01`, -1).slice(-2));
+  return Array.from({ length: Math.ceil((before + length) / WEEK_DAYS) }, (_week, week) =>
+    Array.from({ length: WEEK_DAYS }, (_day, day) => addDays(first, week * WEEK_DAYS + day - before)),
+  );
+}
+
+export function dayOf(value: unknown): string {
+  const [day] = (typeof value === 'string' ? DAY.exec(value) : null) ?? [];
+  if (day === undefined) return NO_DATE;
+  // `Date.parse` rolls 30 February over into March.
+  return new Date(day).getUTCDate() === Number(day.slice(-2)) ? day : NO_DATE;
+}
+
+/** The value after a move to another day. A timestamp keeps its time. */
+export function withDay(value: unknown, day: string): string {
+  return typeof value === 'string' && dayOf(value) !== NO_DATE ? value.replace(DAY, day) : day;
+}
+
+export function rowsByDay(
+  column: Pick<Column, 'valueOf'>,
+  rows: readonly TableRow[],
+): ReadonlyMap<string, readonly TableRow[]> {
+  const days = new Map<string, TableRow[]>();
+  for (const row of rows) {
+    const day = dayOf(column.valueOf(row));
+    if (days.get(day)?.push(row) === undefined) days.set(day, [row]);
+  }
+  return days;
+}
+
+/** The months with records that are closest before and after a month. */
+export function nearestMonths(days: Iterable<string>, month: string): readonly string[] {
+  const months = [...days]
+    .filter((day) => day !== NO_DATE)
+    .map(monthOf)
+    .toSorted();
+  return [months.findLast((other) => other < month), months.find((other) => other > month)].filter(
+    (other) => other !== undefined,
+  );
+}

@@ -1,0 +1,36 @@
+import type { Translation } from '../../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  tableCards: {
+    boardOf: 'Board nach { $column }',
+    calendarOf: 'Kalender nach { $column }',
+    boardKeys: 'Alt+Links und Alt+Rechts verschieben die Karte in eine andere Bahn.',
+    calendarKeys: 'Alt+Links und Alt+Rechts verschieben den Eintrag um einen Tag, Alt+Auf und Alt+Ab um eine Woche.',
+    moved: '{ $record } verschoben nach: { $place }.',
+    moveConflict:
+      'Zwei Personen haben diesen Eintrag geändert. Er lässt sich erst nach dem Zusammenführen verschieben.',
+    moveOffline: 'Die Geräte, die diesen Eintrag haben, sind nicht da.',
+    moveFormula: 'Eine Formel berechnet dieses Datum, daher lässt sich der Eintrag nicht verschieben.',
+    conflict: 'Konflikt',
+    offline: 'Nicht erreichbar',
+    number: '{ $count }',
+    showMore: '{ $count } weitere zeigen',
+
+    noValue: 'Ohne Wert',
+    otherValues: 'Andere Werte',
+    add: 'Neu',
+    addTo: 'Neuer Eintrag in { $lane }',
+    newName: 'Name, dann Eingabe',
+
+    today: 'Heute',
+    previousMonth: 'Voriger Monat',
+    nextMonth: 'Nächster Monat',
+    noDate: 'Ohne Datum',
+    more: '+{ $count } weitere',
+    moreOn: '+{ $count } weitere am { $day }',
+    close: 'Schließen',
+    emptyMonth: 'Keine Einträge in diesem Monat.',
+    goToMonth: 'Weiter zu { $month }',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,41 @@
+/** The sums of numeric columns. They are added as decimals, so 0.1 + 0.2 is 0.3. */
+import { amountOf } from '../../../../../main/shared/fields/amounts.ts';
+import type { Column } from '../../columns.ts';
+import type { TableRow } from '../../rows.ts';
+
+/** Numbers with up to this many decimals are added as safe integers, which is much faster than `BigInt`. */
+const FAST_DECIMALS = 4;
+const FAST_SCALE = 10 ** FAST_DECIMALS;
+const DECIMALS_MAX = 20;
+
+/** The formatted sum, or `''` if the column is not numeric or these rows have no number in it. */
+export function sumText(column: Column, rows: readonly TableRow[]): string {
+  if (!column.isNumeric) return '';
+  const numbers: number[] = [];
+  for (const row of rows) {
+    const amount = amountOf(column.valueOf(row), column.decimalMark);
+    if (amount !== undefined && Number.isFinite(amount)) numbers.push(amount);
+  }
+  if (numbers.length === 0) return '';
+  const sum = exactSum(numbers);
+  return column.type?.format(sum) ?? sum.toLocaleString(undefined, { maximumFractionDigits: DECIMALS_MAX });
+}
+
+/** Adds the shortest decimal forms of finite numbers, and rounds only the result. */
+export function exactSum(numbers: readonly number[]): number {
+  let fast = 0;
+  let [units, exponent] = [0n, -FAST_DECIMALS];
+  for (const number of numbers) {
+    const scaled = Math.round(number * FAST_SCALE);
+    if (scaled / FAST_SCALE === number && Math.abs(scaled) < 1e15 && Number.isSafeInteger(fast + scaled)) {
+      fast += scaled;
+      continue;
+    }
+    const [mantissa = '', power = ''] = number.toExponential().split('e');
+    const [whole = '', fraction = ''] = mantissa.split('.');
+    const own = Number(power) - fraction.length;
+    if (own < exponent) [units, exponent] = [units * 10n ** BigInt(exponent - own), own];
+    units += BigInt(whole + fraction) * 10n ** BigInt(own - exponent);
+  }
+  return Number(`${units + BigInt(fast) * 10n ** BigInt(-FAST_DECIMALS - exponent)}e${exponent}`);
+}

@@ -1,0 +1,26 @@
+/** The columns that a board or a calendar uses. */
+import { filterKindOf } from '../column-filter.ts';
+import type { Column } from '../columns.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
+import { NAME_COLUMN } from '../rows.ts';
+import type { Layout } from './arrangement.ts';
+
+/** The number of columns on a card until the user chooses them. */
+const CARD_COLUMNS = 3;
+
+/** The columns that can supply a board's lanes or a calendar's days. */
+export function layoutColumns(table: Pick<RecordTable, 'allColumns' | 'rows'>, layout: Layout): readonly Column[] {
+  if (layout === 'table') return [];
+  return table.allColumns.filter((column) =>
+    layout === 'board' ? column.spec?.kind === 'choice' : filterKindOf(column, table.rows) === 'days',
+  );
+}
+
+/** The columns on a board's cards. The lane already shows the value of `by`. */
+export function cardColumns(
+  { columns, fields }: Pick<RecordTable, 'columns' | 'fields'>,
+  by: Column | undefined,
+): readonly Column[] {
+  const others = columns.filter(({ name }) => name !== NAME_COLUMN && name !== by?.name);
+  return fields === null ? others.slice(0, CARD_COLUMNS) : others;
+}

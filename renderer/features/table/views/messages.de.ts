@@ -1,0 +1,80 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  tableViews: {
+    view: 'Ansicht',
+    views: 'Ansichten',
+    all: 'Alle',
+    options: 'Ansichtsoptionen',
+    viewMenu: 'Befehle zur Ansicht',
+    layout: 'Darstellung',
+    table: 'Tabelle',
+    board: 'Board',
+    calendar: 'Kalender',
+    showAs: `{ $layout ->
+    [board] Als Board zeigen
+    [calendar] Als Kalender zeigen
+   *[table] Als Tabelle zeigen
+  }`,
+    columns: 'Spalten',
+    onCards: 'Auf den Karten',
+    lanesBy: 'Bahnen nach',
+    daysBy: 'Tage nach',
+
+    groupBy: 'Gruppieren nach',
+    noGroups: 'Keine Gruppen',
+    groupByColumn: 'Nach { $column } gruppieren',
+    ungroup: 'Gruppierung aufheben',
+    sum: 'Summe: { $sum }',
+    number: '{ $count }',
+    records: `{ $count ->
+    [one] 1 Eintrag
+   *[other] { $count } Einträge
+  }`,
+
+    changed: 'Geändert',
+    save: 'Speichern',
+    reset: 'Zurücksetzen',
+    cancel: 'Abbrechen',
+    undo: 'Rückgängig',
+    openView: 'Ansicht „{ $name }“ öffnen',
+    saveAsView: 'Als neue Ansicht speichern…',
+    saveView: 'Ansicht für alle speichern',
+    resetView: 'Ansicht zurücksetzen',
+    renameView: 'Ansicht umbenennen…',
+    duplicateView: 'Ansicht duplizieren',
+    deleteView: 'Ansicht löschen',
+    newViewTitle: 'Neue Ansicht',
+    renameViewTitle: 'Ansicht umbenennen',
+    sharedHint: 'Alle im Team sehen diese Ansicht.',
+    name: 'Name',
+    nameMissing: 'Eine Ansicht braucht einen Namen.',
+    nameTooLong: 'Ein Name hat höchstens { $count } Zeichen.',
+    nameTaken: 'Eine andere Ansicht hat diesen Namen.',
+    viewSaved: 'Die Ansicht „{ $name }“ ist gespeichert.',
+    viewDeleted: 'Die Ansicht „{ $name }“ ist gelöscht.',
+    viewGone: 'Die Ansicht „{ $name }“ gibt es nicht mehr.',
+    notSaved: 'Die Änderung wurde nicht gespeichert: { $reason }',
+    filtersSuspended: `{ $count ->
+    [one] Der Filter auf { $columns } ist aus, weil die Spalte gelöscht wurde oder eine andere Art hat.
+   *[other] Die Filter auf { $columns } sind aus, weil die Spalten gelöscht wurden oder eine andere Art haben.
+  }`,
+    removeFromView: 'Aus der Ansicht entfernen',
+
+    noChoiceColumn: 'Ein Board braucht eine Auswahlspalte',
+    noChoiceText:
+      'Jede Option wird zu einer Bahn. Dafür eignet sich eine neue Spalte oder eine, deren Art im Spaltenkopf auf Auswahl gestellt wird.',
+    addChoiceColumn: 'Statusspalte hinzufügen',
+    noDateColumn: 'Ein Kalender braucht eine Datumsspalte',
+    noDateText:
+      'Jeder Eintrag erscheint an seinem Tag. Dafür eignet sich eine neue Spalte oder eine, deren Art im Spaltenkopf auf Datum gestellt wird.',
+    addDateColumn: 'Datumsspalte hinzufügen',
+    columnAdded: 'Die Spalte „{ $name }“ ist hinzugefügt.',
+    statusColumn: 'Status',
+    dateColumn: 'Datum',
+    toDo: 'Offen',
+    inProgress: 'In Arbeit',
+    done: 'Erledigt',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,75 @@
+import { translator } from '../../../../main/shared/i18n/translator.ts';
+
+export const t = translator('tableViews', {
+  view: 'View',
+  views: 'Views',
+  all: 'All',
+  options: 'View options',
+  viewMenu: 'View commands',
+  layout: 'Layout',
+  table: 'Table',
+  board: 'Board',
+  calendar: 'Calendar',
+  showAs: `{ $layout ->
+    [board] Show as board
+    [calendar] Show as calendar
+   *[table] Show as table
+  }`,
+  columns: 'Columns',
+  onCards: 'On the cards',
+  lanesBy: 'Lanes by',
+  daysBy: 'Days by',
+
+  groupBy: 'Group by',
+  noGroups: 'No groups',
+  groupByColumn: 'Group by { $column }',
+  ungroup: 'Remove the grouping',
+  sum: 'Sum: { $sum }',
+  number: '{ $count }',
+  records: `{ $count ->
+    [one] 1 record
+   *[other] { $count } records
+  }`,
+
+  changed: 'Changed',
+  save: 'Save',
+  reset: 'Reset',
+  cancel: 'Cancel',
+  undo: 'Undo',
+  openView: 'Open the view “{ $name }”',
+  saveAsView: 'Save as new view…',
+  saveView: 'Save the view for everybody',
+  resetView: 'Reset the view',
+  renameView: 'Rename the view…',
+  duplicateView: 'Duplicate the view',
+  deleteView: 'Delete the view',
+  newViewTitle: 'New view',
+  renameViewTitle: 'Rename the view',
+  sharedHint: 'Everybody in the team sees this view.',
+  name: 'Name',
+  nameMissing: 'A view needs a name.',
+  nameTooLong: 'A name has at most { $count } characters.',
+  nameTaken: 'Another view has this name.',
+  viewSaved: 'The view “{ $name }” is saved.',
+  viewDeleted: 'The view “{ $name }” is deleted.',
+  viewGone: 'The view “{ $name }” no longer exists.',
+  notSaved: 'The change was not saved: { $reason }',
+  filtersSuspended: `{ $count ->
+    [one] The filter on { $columns } is off, because the column was deleted or changed its kind.
+   *[other] The filters on { $columns } are off, because the columns were deleted or changed their kind.
+  }`,
+  removeFromView: 'Remove from the view',
+
+  noChoiceColumn: 'A board needs a choice column',
+  noChoiceText: 'Each choice becomes a lane. Add a column, or change a column’s kind to Choice in its heading.',
+  addChoiceColumn: 'Add a status column',
+  noDateColumn: 'A calendar needs a date column',
+  noDateText: 'Each record appears on its day. Add a column, or change a column’s kind to Date in its heading.',
+  addDateColumn: 'Add a date column',
+  columnAdded: 'The column “{ $name }” is added.',
+  statusColumn: 'Status',
+  dateColumn: 'Date',
+  toDo: 'To do',
+  inProgress: 'In progress',
+  done: 'Done',
+});

@@ -1,0 +1,213 @@
+/** The saved views of a folder: the open view, its unsaved changes, and the changes that teammates make to it. */
+import type { SavedView, SchemaChange } from '../../../../main/contract/tables.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { messageOf } from '../../../client/client.ts';
+import type { notify } from '../../../ui/notices.ts';
+import type { FolderView } from '../folder-view.svelte.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
+import { BY_NAME } from '../rows.ts';
+import {
+  arrangementOf,
+  columnFilters,
+  differences,
+  orderOf,
+  pick,
+  PLAIN,
+  PROPERTIES,
+  sortOf,
+  suspendedFilters,
+  viewFilters,
+  type Arrangement,
+  type Layout,
+} from './arrangement.ts';
+import { layoutColumns } from './layout-columns.ts';
+import { t } from './messages.ts';
+
+type Device = Pick<FolderView, 'settings' | 'saveOpenView'>;
+
+export class TableViews {
+  readonly #table: RecordTable;
+  readonly #device: Device;
+  readonly #notify: typeof notify;
+  /** `null` is "All". */
+  #openId = $state<string | null>(null);
+  #layout = $state<Layout>('table');
+  /** The field of a board's lanes or of a calendar's days. */
+  by = $state<string | null>(null);
+  /** The open view when it was last applied to the table. */
+  #applied: { readonly name: string; readonly arrangement: Arrangement } | null = null;
+  /** The open dialog that asks for a view's name. */
+  naming = $state<'new' | 'rename' | null>(null);
+
+  readonly all = $derived.by(() => this.#table.schema.views);
+  readonly open = $derived(this.all.find(({ id }) => id === this.#openId));
+  /** The remembered view is still loading. */
+  readonly isLoading = $derived.by(() => this.#openId !== null && !this.#table.schema.isLoaded);
+  readonly saved = $derived.by(() => this.open && arrangementOf(this.open, this.#table.allColumns));
+  readonly suspended = $derived.by(() => (this.open ? suspendedFilters(this.open, this.#table.allColumns) : []));
+  readonly current = $derived.by((): Arrangement => {
+    const { filter, order, groupBy, fields } = this.#table;
+    return {
+      layout: this.#layout,
+      by: this.by,
+      search: filter.trim() || null,
+      filters: viewFilters(this.#table.columnFilters),
+      sort: sortOf(order),
+      groupBy,
+      fields,
+    };
+  });
+  /** In "All", searching and sorting are no changes: they are everyday use of a table. */
+  readonly isChanged = $derived(
+    differences(this.current, this.saved ?? { ...PLAIN, ...pick(this.current, ['search', 'sort']) }).length > 0,
+  );
+  /** The columns by which the current layout can place records. */
+  readonly candidates = $derived.by(() => layoutColumns(this.#table, this.#layout));
+  readonly byColumn = $derived(this.candidates.find(({ name }) => name === this.by) ?? this.candidates[0]);
+
+  constructor(table: RecordTable, device: Device, notifyUser: typeof notify) {
+    [this.#table, this.#device, this.#notify] = [table, device, notifyUser];
+    this.#openId = device.settings.openView ?? null;
+  }
+
+  get layout(): Layout {
+    return this.#layout;
+  }
+
+  setLayout(layout: Layout): void {
+    this.#layout = layout;
+    this.by = (layout === this.saved?.layout ? this.saved.by : this.candidates[0]?.name) ?? null;
+    if (layout !== 'table') this.#table.groupBy = null;
+  }
+
+  /** Opens a view as it is saved. @param id `null` opens "All". */
+  show(id: string | null): void {
+    this.#setOpen(id);
+    if (id === null) this.#apply({ ...PLAIN, sort: sortOf(this.#device.settings.order ?? BY_NAME) });
+    else this.sync();
+  }
+
+  reset(): void {
+    this.show(this.#openId);
+  }
+
+  /** Applies the saved view, except for the properties that the user changed. Call it whenever `saved` changes. */
+  sync(): void {
+    const [{ open, saved }, applied] = [this, this.#applied];
+    if (this.#openId === null || this.isLoading) return;
+    if (open === undefined || saved === undefined) {
+      // The arrangement stays on the screen, so that the user can save it again.
+      if (applied !== null) this.#notify('info', t('viewGone', { name: visible(applied.name) }));
+      return this.#setOpen(null);
+    }
+    const changed = applied === null ? [] : differences(this.current, applied.arrangement);
+    this.#apply({ ...saved, ...pick(this.current, changed) });
+    this.#applied = { name: open.name, arrangement: saved };
+  }
+
+  /** Saves only the changed properties, so that a teammate's concurrent change of another property survives. */
+  async save(): Promise<void> {
+    const { open, saved, current } = this;
+    if (open === undefined || saved === undefined) return;
+    const changed = differences(current, saved);
+    await this.#change([{ view: open.id, set: pick(current, changed) }], t('viewSaved', { name: visible(open.name) }));
+  }
+
+  saveAs(name: string): Promise<void> {
+    const used = PROPERTIES.filter((property) => this.current[property] !== null);
+    return this.#create({ ...pick(this.current, used), name });
+  }
+
+  async duplicate(): Promise<void> {
+    if (this.open === undefined) return;
+    const { id: _id, ...view } = this.open;
+    await this.#create({ ...view, name: this.#copyName(view) });
+  }
+
+  async rename(name: string): Promise<void> {
+    if (this.open !== undefined) await this.#change([{ view: this.open.id, set: { name } }]);
+  }
+
+  async remove(): Promise<void> {
+    const { open } = this;
+    if (open === undefined) return;
+    this.show(null);
+    await this.#change([{ view: open.id, remove: true }], t('viewDeleted', { name: visible(open.name) }), () =>
+      this.show(open.id),
+    );
+  }
+
+  /** Removes the suspended filters from the saved view. */
+  async dropSuspended(): Promise<void> {
+    const { open, saved } = this;
+    if (open !== undefined && saved !== undefined)
+      await this.#change(
+        [{ view: open.id, set: { filters: saved.filters } }],
+        t('viewSaved', { name: visible(open.name) }),
+      );
+  }
+
+  /** Declares a column by which the current layout can place records. */
+  async addLayoutColumn(): Promise<void> {
+    const table = this.#table;
+    const isBoard = this.#layout === 'board';
+    const taken = new Set([
+      table.nameTitle,
+      ...table.allColumns.flatMap(({ name, label }) => [name, label]),
+      ...table.schema.columns.map(({ field }) => field),
+    ]);
+    const label = freeName(t(isBoard ? 'statusColumn' : 'dateColumn'), taken);
+    const set = isBoard
+      ? ({ label, kind: 'choice', choices: [t('toDo'), t('inProgress'), t('done')] } as const)
+      : ({ label, kind: 'date' } as const);
+    this.by = label;
+    await this.#change([...table.declare(), { column: label, set }], t('columnAdded', { name: label }));
+  }
+
+  async #create(set: Extract<SchemaChange, { view: string; set: unknown }>['set']): Promise<void> {
+    const id = newWriteId();
+    const saving = this.#change([{ view: id, set }]);
+    this.show(id);
+    await saving;
+  }
+
+  #copyName({ name }: Pick<SavedView, 'name'>): string {
+    return freeName(name, new Set(this.all.map((view) => view.name)));
+  }
+
+  /** @param done A notice that offers to undo the changes. */
+  async #change(changes: readonly SchemaChange[], done?: string, onUndone?: () => void): Promise<void> {
+    try {
+      const undo = await this.#table.schema.change(changes);
+      if (done !== undefined)
+        this.#notify('success', done, { label: t('undo'), onClick: () => void this.#change(undo).then(onUndone) });
+    } catch (error) {
+      this.#notify('error', t('notSaved', { reason: messageOf(error) }));
+    }
+  }
+
+  #setOpen(id: string | null): void {
+    [this.#openId, this.#applied] = [id, null];
+    this.#device.saveOpenView(id);
+  }
+
+  /** Sets only the properties that differ, because each of them sorts or filters all rows. */
+  #apply(wanted: Arrangement): void {
+    const table = this.#table;
+    const changed = new Set(differences(this.current, wanted));
+    [this.#layout, this.by] = [wanted.layout, wanted.by];
+    if (changed.has('search')) table.filter = wanted.search ?? '';
+    if (changed.has('filters')) table.columnFilters = columnFilters(wanted.filters);
+    if (changed.has('sort')) table.order = orderOf(wanted.sort);
+    if (changed.has('groupBy')) table.groupBy = wanted.groupBy;
+    if (changed.has('fields')) table.fields = wanted.fields;
+  }
+}
+
+/** Returns `name`, followed by the lowest free number if it is taken. */
+function freeName(name: string, taken: ReadonlySet<string>): string {
+  let free = name;
+  for (let number = 2; taken.has(free); number += 1) free = `${name} ${number}`;
+  return free;
+}
