@@ -86,7 +86,11 @@ export class SampleMember {
     return fetch(new URL(path, this.url), { ...init, method, headers: { ...init.headers, authorization } });
   }
 
-  async json<T>(method: string, path: string): Promise<T> {
-    return (await (await this.request(method, path)).json()) as T;
+  /** @throws If the member refuses the request. */
+  async json<T>(method: string, path: string, body?: object): Promise<T> {
+    const init = body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const response = await this.request(method, path, init);
+    if (!response.ok) throw new Error(`${this.name} refused ${method} ${path}: ${await response.text()}`);
+    return (await response.json()) as T;
   }
 }

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { countryRecords } from './demo-countries.ts';
+import { writeWorkshop } from './demo-workshop.ts';
 import { SampleMember } from './sample-member.ts';
 
 const SETTLE_TIMEOUT_MS = 60_000;
@@ -47,6 +48,7 @@ export class SampleTeam {
     if (existsSync(this.#addressFile)) return this.restart();
     await this.#create();
     await this.#writeRecords();
+    await writeWorkshop(this.members);
     await this.#writeConflicts();
     writeFileSync(this.#addressFile, this.members.map(({ listen }) => listen).join('\n'));
   }

@@ -36,6 +36,10 @@ test('the demo shows three members and two conflicts, and stops', TIMEOUT, async
       assert.equal(area, 83_871);
       const { items } = (await ask('/v1/buckets/notes/keys/Capitals%20of%20Europe')) as { items: unknown[] };
       assert.ok(items.length > 40);
+      const { columns } = (await ask('/v1/buckets/stock/columns')) as { columns: { kind: string }[] };
+      assert.ok(['count', 'money', 'formula', 'link'].every((kind) => columns.some((column) => column.kind === kind)));
+      const { stock } = (await ask('/v1/buckets/stock/keys/Sanding%20belt%20P80')) as Record<string, unknown>;
+      assert.equal(stock, 11, 'each member took one of 14');
     }
     demo.kill('SIGINT');
     assert.equal(await ended, 0);
