@@ -17,7 +17,14 @@ const STOCK_VIEWS: readonly SavedView[] = [
   { id: 'low', name: 'Below minimum', layout: 'table', filters: [{ field: 'low', kind: 'values', values: ['true'] }] },
   { id: 'shelves', name: 'By shelf', layout: 'table', groupBy: 'shelf' },
 ];
-const STOCK: readonly (readonly [name: string, stock: number, minimum: number, price: number, shelf: string, machine?: string])[] = [
+const STOCK: readonly (readonly [
+  name: string,
+  stock: number,
+  minimum: number,
+  price: number,
+  shelf: string,
+  machine?: string,
+])[] = [
   ['Band saw blade, 12 mm', 3, 2, 18.9, 'Blades', 'Band saw'],
   ['Compressor oil, 1 l', 1, 2, 12.5, 'Fluids', 'Compressor'],
   ['Hex bolt M6 × 30', 240, 100, 0.09, 'Fasteners'],
@@ -58,7 +65,11 @@ export async function writeWorkshop(members: readonly [SampleMember, ...SampleMe
   await first.json('PUT', '/v1/buckets/machines/views', { views: MACHINE_VIEWS });
   for (const [at, [name, status, days]] of MACHINES.entries()) {
     const service = new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
-    await first.json('PUT', recordPath('machines', name), { status, service, person: members[at % members.length]?.person });
+    await first.json('PUT', recordPath('machines', name), {
+      status,
+      service,
+      person: members[at % members.length]?.person,
+    });
   }
 
   const keys = MACHINES.map(([name]) => name);
@@ -66,6 +77,13 @@ export async function writeWorkshop(members: readonly [SampleMember, ...SampleMe
   await first.json('PUT', '/v1/buckets/stock/columns', { columns: STOCK_COLUMNS });
   await first.json('PUT', '/v1/buckets/stock/views', { views: STOCK_VIEWS });
   for (const [name, stock, minimum, price, shelf, machine = ''] of STOCK)
-    await first.json('PUT', recordPath('stock', name), { stock, minimum, price, shelf, machine: ids[keys.indexOf(machine)] });
-  for (const member of members) await member.json('PATCH', recordPath('stock', 'Sanding belt P80'), { add: { stock: -1 } });
+    await first.json('PUT', recordPath('stock', name), {
+      stock,
+      minimum,
+      price,
+      shelf,
+      machine: ids[keys.indexOf(machine)],
+    });
+  for (const member of members)
+    await member.json('PATCH', recordPath('stock', 'Sanding belt P80'), { add: { stock: -1 } });
 }

@@ -11,7 +11,9 @@ await runUntilStopped(
   async () => {
     await team.open();
     for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(24)} ${url}`);
-    console.log('Look at the tables "stock", "machines" and "countries", and at the note and the checklist in "notes".');
+    console.log(
+      'Look at the tables "stock", "machines" and "countries", and at the note and the checklist in "notes".',
+    );
     console.log('Two conflicts wait to be merged: notes/shopping.md and inventory/desk-lamp. Ctrl-C stops all.');
   },
   async () => {

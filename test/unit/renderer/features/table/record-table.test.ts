@@ -167,13 +167,13 @@ test('TB-71 formulas are sorted, filtered and searched by their results', async 
   const { table, texts } = await openStock();
   table.sortBy('value');
   assert.deepEqual(texts('value'), ['1.2', '3.6', '9', '#VALUE!']);
-  await table.schema.change([{ column: 'value', set: { formula: '0 - stock' } }]);
-  await soon(async () => assert.deepEqual(names(table), ['Bolt', 'Tape', 'Glue', 'Nail']));
+  await table.schema.change([{ column: 'value', set: { formula: 'stock * 7' } }]);
+  await soon(async () => assert.deepEqual(names(table), ['Glue', 'Tape', 'Bolt', 'Nail']));
   table.filterColumn('low', { kind: 'values', values: new Set(['true']) });
-  assert.deepEqual(names(table), ['Tape', 'Glue']);
+  assert.deepEqual(names(table), ['Glue', 'Tape']);
   await table.schema.change([{ column: 'low', set: { deleted: true } }]);
   assert.equal(table.shown.length, 4, 'the filter of a deleted column hides nothing');
-  table.filter = '-12';
+  table.filter = '84';
   assert.deepEqual(names(table), ['Bolt']);
   table.close();
 });
