@@ -91,10 +91,12 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   },
   search: {
     words: 'WORDS…',
-    does: 'find records by words of their names, texts and fields',
+    does: 'find records by words of their names, texts and fields, or by id',
     options: ['bucket', 'limit', 'after'],
     more: 'Each word may be the beginning of one, without case or accents. What this device keeps is searched.',
   },
+  id: { words: 'BUCKET KEY', does: 'print the permanent id of a record, and issue it if necessary' },
+  locate: { words: 'ID', does: 'print the bucket and key of the record that has a permanent id' },
   links: { words: 'BUCKET KEY', does: 'list the links, backlinks and tags of a note' },
   tags: {
     words: '[TAG]',

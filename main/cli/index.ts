@@ -49,6 +49,8 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   ls: async () => (await team()).ls,
   watch: async () => (await team()).watch,
   search: async () => (await team()).search,
+  id: async () => (await import('./id-commands.ts')).id,
+  locate: async () => (await import('./id-commands.ts')).locate,
   links: async () => (await linking()).links,
   tags: async () => (await linking()).tags,
   titles: async () => (await linking()).titles,

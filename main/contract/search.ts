@@ -1,7 +1,7 @@
 /** Full-text search. */
 
 export interface SearchCalls {
-  /** Searches the records on this device. Each word of `q` must be a prefix of a word in a name, text or field. */
+  /** Searches the records on this device. Each word of `q` must be a prefix of a word in a name, text or field. A permanent id finds its record alone. */
   search: (params: {
     readonly q: string;
     readonly bucket?: string;
@@ -15,10 +15,10 @@ export interface SearchHit {
   readonly bucket: string;
   readonly key: string;
   readonly contentType: string;
-  readonly where: 'name' | 'text' | 'field';
+  readonly where: 'name' | 'text' | 'field' | 'id';
   /** Present if `where` is `field`. */
   readonly field?: string;
-  /** The matching line, or the first line if the name matched. */
+  /** The matching line or id, or the first line if the name matched. */
   readonly snippet: string;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;

@@ -1,9 +1,11 @@
 import * as v from 'valibot';
-import { defineCalls } from '../engine/call.ts';
+import { defineCalls, type EngineHost, engineOf } from '../engine/call.ts';
 import { bucket, integer, optional, prefix } from '../formats/schemas.ts';
+import { parseRecordId } from '../shared/record-id.ts';
+import { hitOfId } from './id-hit.ts';
 import type { Search } from './search.ts';
 
-export interface SearchHost {
+export interface SearchHost extends EngineHost {
   readonly session: { readonly search: Pick<Search, 'find'> };
 }
 
@@ -26,7 +28,11 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
       query: { q: 'text', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
     },
     phone: true,
-    handle: (host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...query }) =>
-      host.session.search.find({ ...query, limit, from: Number(after) }),
+    async handle(host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...query }) {
+      const id = parseRecordId(query.q);
+      const hit = id === undefined ? undefined : await hitOfId(engineOf(host), id, query);
+      if (hit !== undefined) return { hits: [hit], complete: true };
+      return host.session.search.find({ ...query, limit, from: Number(after) });
+    },
   },
 });

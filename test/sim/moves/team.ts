@@ -7,9 +7,10 @@ import { LOG_SETTINGS } from '../../../main/moves/move-log.ts';
 import type { CountPorts } from '../../../main/counts/add.ts';
 import { LEDGER_SETTINGS } from '../../../main/counts/ledger.ts';
 import { settle } from '../../../main/counts/settle.ts';
+import { REGISTRY_SETTINGS } from '../../../main/ids/registry.ts';
 import { MergeScheduler } from '../../../main/records/merge-scheduler.ts';
-import { COUNTS_BUCKET, DEFAULT_SETTINGS, MOVES_BUCKET } from '../../../p2p/index.ts';
-import type { BucketSettings, Command, Outcome, ReadOutcome } from '../../../p2p/index.ts';
+import { COUNTS_BUCKET, DEFAULT_SETTINGS, IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
+import type { BucketSettings, Command, Notice, Outcome, ReadOutcome } from '../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../options.ts';
 import { Simulator, UNWATCHED } from '../simulator.ts';
 
@@ -26,6 +27,8 @@ export interface Defect {
 export interface TeamOptions extends Partial<SimOptions> {
   readonly settings?: BucketSettings;
   readonly defect?: Defect;
+  /** Adds the registry of permanent ids, and receives each member's notices. */
+  readonly onIdNotice?: (member: string, notice: Notice) => void;
   /** Receives a line for each write. */
   readonly print?: (line: string) => void;
 }
@@ -52,6 +55,7 @@ export class MoveTeam {
       { name: BUCKET, settings: options.settings ?? FOLDER },
       { name: MOVES_BUCKET, settings: LOG_SETTINGS },
       { name: COUNTS_BUCKET, settings: LEDGER_SETTINGS },
+      ...(options.onIdNotice ? [{ name: IDS_BUCKET, settings: REGISTRY_SETTINGS }] : []),
     ];
     this.sim = new Simulator(
       { ...QUIET, ...options, buckets },
@@ -59,6 +63,7 @@ export class MoveTeam {
         ...UNWATCHED,
         started: (name) => this.#started(name),
         notice: (name, notice) => {
+          options.onIdNotice?.(name, notice);
           if (notice.kind === 'conflict') this.#schedulers.get(name)?.found({ bucket: notice.bucket, key: notice.key });
         },
       },
