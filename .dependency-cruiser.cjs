@@ -45,7 +45,7 @@ const LAYERS = {
     ['features/copies', 'features/diagnostics', 'features/due', 'features/space'],
     ['features/files', 'features/outline', 'features/tags', 'features/templates'],
     ['features/notes', 'features/columns'],
-    ['features/conflicts'],
+    ['features/conflicts', 'features/labels'],
     ['features/history'],
     ['features/editor'],
     ['features/folders'],

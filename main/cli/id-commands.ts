@@ -1,17 +1,16 @@
 /** Commands that issue and resolve permanent ids. */
-import { ApiError } from '../contract/api-error.ts';
 import type { FoundRecord, Result } from '../contract/index.ts';
-import type { ExitCode } from './exit-codes.ts';
+import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
 import { showName } from './table.ts';
 
 export async function id(call: Invocation): Promise<ExitCode> {
   const [bucket, key] = [call.word(0, 'the bucket'), call.word(1, 'the key')];
-  const request = { method: 'POST', path: at('buckets', bucket, 'ids'), json: { keys: [key] } } as const;
-  const result = (await call.client.json(request)) as Result<'recordIds'>;
+  const json = { body: JSON.stringify({ keys: [key] }), headers: { 'content-type': 'application/json' } };
+  const result = (await call.client.json({ method: 'POST', path: at('buckets', bucket, 'ids'), ...json })) as Result<'recordIds'>;
   const [issued] = result.ids;
-  if (typeof issued !== 'string') throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+  if (typeof issued !== 'string') throw new CliError(2, 'There is no record with this key.');
   call.out(`${call.json ? JSON.stringify(result) : issued}\n`);
   return 0;
 }
@@ -23,8 +22,8 @@ export async function locate(call: Invocation): Promise<ExitCode> {
     return 0;
   }
   if (record.state === 'deleted')
-    throw new ApiError('NOT_FOUND', `The record was deleted. It was ${showName(record.key)} in ${showName(record.bucket)}.`);
+    throw new CliError(2, `The record was deleted. It was ${showName(record.key)} in ${showName(record.bucket)}.`);
   if (record.state === 'arriving')
-    throw new ApiError('QUORUM_UNREACHABLE', 'The record was moved, and the move has not fully reached this device.');
-  throw new ApiError('NOT_FOUND', 'No record has this id.');
+    throw new CliError(4, 'The record was moved, and the move has not fully reached this device.');
+  throw new CliError(2, 'No record has this id.');
 }

@@ -6,6 +6,7 @@
   import { Palette } from './palette.svelte.ts';
   import AwayLine from '../features/folders/OfflineLine.svelte';
   import ThingIcon from '../features/folders/KindIcon.svelte';
+  import { handleScan } from '../features/labels/scan.ts';
   import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
   import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
   import { t } from './messages.ts';
@@ -17,6 +18,7 @@
   onDestroy(() => palette.close());
 
   function onkeydown(event: KeyboardEvent): void {
+    if (handleScan(app, event, () => app.overlays.close())) return;
     if (event.key === 'ArrowDown') palette.move(1);
     else if (event.key === 'ArrowUp') palette.move(-1);
     else if (event.key === 'Enter') palette.run(palette.items[palette.active]);

@@ -48,6 +48,7 @@
   const rejoin = () => import('../features/team/RejoinDialog.svelte');
   const doctor = () => import('../features/diagnostics/DoctorDrawer.svelte');
   const goingBack = () => import('../features/history/GoBackDialog.svelte');
+  const labels = () => import('../features/labels/LabelsDialog.svelte');
   const sheet = () => import('../features/transfer/SheetDialog.svelte');
 </script>
 
@@ -97,6 +98,10 @@
 {:else if app.overlays.open === 'doctor'}
   <Later load={doctor}>
     {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}
+  </Later>
+{:else if app.overlays.open === 'labels'}
+  <Later load={labels}>
+    {#snippet children(LabelsDialog)}<LabelsDialog {...app.overlays.labels} />{/snippet}
   </Later>
 {:else if app.overlays.open === 'export'}
   <Later load={exporting}>

@@ -14,6 +14,7 @@ export type Overlay =
   | 'export'
   | 'import'
   | 'doctor'
+  | 'labels'
   | null;
 
 export interface NewKey {
@@ -57,6 +58,8 @@ export class Overlays {
   } | null>(null);
   /** An archived store that the import dialog reads instead of a file. */
   archive = $state.raw<SetAsideStore | null>(null);
+  /** The records whose labels are printed. */
+  labels = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] }>({ bucket: '', keys: [] });
   #holds = 0;
   #yields = 0;
   #newKey: ({ readonly name: KeyName } & NewKey) | null = null;
@@ -123,6 +126,11 @@ export class Overlays {
   showExport(format: 'csv' | 'xlsx', keys: readonly string[] | null = null): void {
     this.show('export');
     [this.exportFormat, this.exportKeys] = [format, keys];
+  }
+
+  showLabels(bucket: string, keys: readonly string[]): void {
+    this.labels = { bucket, keys };
+    this.show('labels');
   }
 
   showNewKey(bucket: string, kind: KeyKind | null = null, path = ''): void {

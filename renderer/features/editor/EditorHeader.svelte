@@ -5,6 +5,7 @@
     History,
     PanelLeftClose,
     PanelLeftOpen,
+    QrCode,
     TableOfContents,
     Trash2,
   } from '@lucide/svelte';
@@ -89,6 +90,16 @@
     >
       <History />
     </IconButton>
+    {#if !app.isPhone && languageOf(entry.contentType) === 'json'}
+      <IconButton
+        label={t('printLabel')}
+        disabled={entry.current === null}
+        data-testid="print-label"
+        onclick={() => app.overlays.showLabels(entry.bucket, [entry.key])}
+      >
+        <QrCode />
+      </IconButton>
+    {/if}
     <IconButton
       label={t('move')}
       disabled={entry.current === null}

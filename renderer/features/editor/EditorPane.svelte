@@ -89,6 +89,13 @@
         run: () => deletion.ask({ bucket, key: entryKey }),
       },
       {
+        id: 'label',
+        label: t('printLabel'),
+        detail: t('commandGroup'),
+        can: () => entry.current !== null,
+        run: () => app.overlays.showLabels(entry.bucket, [entry.key]),
+      },
+      {
         id: 'key-on-ring',
         label: t('copiesInDetail'),
         detail: t('commandGroup'),

@@ -38,6 +38,7 @@ export default {
     undo: 'Rückgängig',
     deleteNote: 'Diese Notiz löschen',
     mergeNote: 'Diese Notiz zusammenführen',
+    printLabel: 'Dieses Etikett drucken',
     copiesInDetail: 'Wo die Kopien liegen, im Detail',
     formOrSource: 'Formular oder Quelltext',
     discardTheDraft: 'Entwurf verwerfen',

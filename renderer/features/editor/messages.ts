@@ -36,6 +36,7 @@ export const t = translator('editor', {
   undo: 'Undo',
   deleteNote: 'Delete this note',
   mergeNote: 'Merge this note',
+  printLabel: 'Print this label',
   copiesInDetail: 'Where its copies are, in detail',
   formOrSource: 'Form or source',
   discardTheDraft: 'Discard the draft',

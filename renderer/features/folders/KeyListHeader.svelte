@@ -18,6 +18,7 @@
   import { parentOf } from '../../client/key-tree.ts';
   import ViewSwitch from './ViewSwitch.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { handleScan } from '../labels/scan.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -32,6 +33,7 @@
   const uploads = getUploads();
 
   function onkeydown(event: KeyboardEvent): void {
+    if (handleScan(app, event, () => browser.setSearch(''))) return;
     if (event.key === 'Escape') browser.setSearch('');
     if (event.key === 'ArrowDown') browser.select(0);
     if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {

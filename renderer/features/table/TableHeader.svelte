@@ -11,6 +11,7 @@
   import ViewSwitch from '../folders/ViewSwitch.svelte';
   import type { TableViews } from './views/table-views.svelte.ts';
   import ViewOptions from './views/ViewOptions.svelte';
+  import { handleScan } from '../labels/scan.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -25,6 +26,7 @@
   const app = getApp();
 
   function onkeydown(event: KeyboardEvent): void {
+    if (handleScan(app, event, () => (table.filter = ''))) return;
     if (event.key === 'Escape') table.filter = '';
     if (event.key === 'Escape' || event.key === 'Enter' || event.key === 'ArrowDown') {
       onLeave();

@@ -114,6 +114,17 @@
     void tick().then(() => scroller?.focus());
   });
 
+  /** Prints the selected rows, or else all that are shown. */
+  function printLabels(): void {
+    app.overlays.showLabels(bucket, records.count > 1 ? records.keys : table.shown.map(({ key }) => key));
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      { id: 'labels', label: t('printLabels'), detail: t('table'), can: () => !table.loading && table.shown.length > 0, run: printLabels },
+    ]),
+  );
+
   $effect(() => uploads.setDropTarget({ bucket, folder: '' }));
 </script>
 
@@ -177,6 +188,7 @@
         >
           {t('exportSelected')}
         </Button>{/if}
+      {#if !app.isPhone}<Button variant="ghost" data-testid="many-labels" onclick={printLabels}>{t('printLabels')}</Button>{/if}
       <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
       {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
           {t('restoreSelected')}

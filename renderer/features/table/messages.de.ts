@@ -119,6 +119,7 @@ export default {
 
     selected: '{ $count } Einträge ausgewählt',
     selectedWithSum: '{ $count } Einträge ausgewählt, Summe { $sum }',
+    printLabels: 'Etiketten drucken',
     exportSelected: 'Als Excel speichern…',
     restoreSelected: 'Zurücksetzen…',
     changeAll: 'Ein Feld bei allen ändern…',

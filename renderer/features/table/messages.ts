@@ -113,6 +113,7 @@ export const t = translator('table', {
 
   selected: '{ $count } records are chosen',
   selectedWithSum: '{ $count } records are chosen, together { $sum }',
+  printLabels: 'Print labels',
   exportSelected: 'Save them as Excel…',
   restoreSelected: 'Go back to a time…',
   changeAll: 'Change a field of all…',

@@ -11,10 +11,12 @@ export interface QrPath {
 /** The required margin in modules (ISO/IEC 18004, 6.3.8). */
 const QUIET_ZONE = 4;
 
-/** @throws when the text is longer than a QR code can hold (2,953 bytes). */
-export function qrPath(text: string): QrPath {
-  // A code on a screen cannot be damaged, and the lowest error correction gives the largest modules.
-  const rows = encodeQR(text, 'raw', { ecc: 'low', border: QUIET_ZONE });
+/**
+ * @param ecc A code on a screen cannot be damaged, and the lowest error correction gives the largest modules.
+ * @throws when the text is longer than a QR code can hold (2,953 bytes).
+ */
+export function qrPath(text: string, ecc: 'low' | 'quartile' = 'low'): QrPath {
+  const rows = encodeQR(text, 'raw', { ecc, border: QUIET_ZONE });
   return {
     size: rows.length,
     d: rows.flatMap((row, y) => runsOf(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`)).join(''),

@@ -1,0 +1,24 @@
+import { visible } from '../../../main/shared/visible.ts';
+import { messageOf } from '../../client/client.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { t } from './messages.ts';
+
+/** Counts the scans, so that a slow answer does not replace the record of a later scan. */
+let scans = 0;
+
+/** Opens the record with this permanent id, or says why it cannot. */
+export async function openById({ client, router, isPhone }: App, id: string): Promise<void> {
+  const scan = (scans += 1);
+  try {
+    const record = await client.findRecord({ id });
+    if (!('key' in record)) return notify('error', t(record.state));
+    const { bucket, key } = record;
+    if (record.state === 'deleted') {
+      const trash = { label: t('showTrash'), onClick: () => router.go({ screen: 'trash', bucket }) };
+      notify('error', t('deleted', { title: visible(key), folder: visible(bucket) }), isPhone ? undefined : trash);
+    } else if (scan === scans) router.go({ screen: 'keys', bucket, key });
+  } catch (error) {
+    notify('error', t('lookupFailed', { reason: messageOf(error) }));
+  }
+}
