@@ -67,6 +67,7 @@ export const LEVEL_BUCKETS = '.ringleaf-level-';
 
 const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([
   COLUMNS_BUCKET,
+  IDS_BUCKET,
   PARTS_BUCKET,
   MOVES_BUCKET,
   TRASH_BUCKET,
