@@ -8,7 +8,11 @@ import { showName } from './table.ts';
 export async function id(call: Invocation): Promise<ExitCode> {
   const [bucket, key] = [call.word(0, 'the bucket'), call.word(1, 'the key')];
   const json = { body: JSON.stringify({ keys: [key] }), headers: { 'content-type': 'application/json' } };
-  const result = (await call.client.json({ method: 'POST', path: at('buckets', bucket, 'ids'), ...json })) as Result<'recordIds'>;
+  const result = (await call.client.json({
+    method: 'POST',
+    path: at('buckets', bucket, 'ids'),
+    ...json,
+  })) as Result<'recordIds'>;
   const [issued] = result.ids;
   if (typeof issued !== 'string') throw new CliError(2, 'There is no record with this key.');
   call.out(`${call.json ? JSON.stringify(result) : issued}\n`);

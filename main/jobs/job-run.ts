@@ -15,8 +15,7 @@ import type { JobRecord, JobStep, Journal } from './journal.ts';
 import { relink, runStep } from './key-steps.ts';
 
 export interface RunInit {
-  readonly engine: IdEngine;
-  readonly engine: SchemaEngine;
+  readonly engine: IdEngine & SchemaEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly journal: Pick<Journal, 'save' | 'remove'>;

@@ -175,8 +175,11 @@ export class LinkedRecords {
     const { records } = await this.#client.resolveIds({ ids });
     const names = records.filter((name) => name !== null);
     const texts = new Map<string, string | undefined>();
-    for (const [bucket, group] of Map.groupBy(names, (name) => name.bucket))
-      for (const only of chunks([...new Set(group.map(({ key }) => key))], ROWS_PER_CALL))
+    const keysByBucket = new Map<string, Set<string>>();
+    for (const { bucket, key } of names)
+      keysByBucket.set(bucket, (keysByBucket.get(bucket) ?? new Set<string>()).add(key));
+    for (const [bucket, keys] of keysByBucket)
+      for (const only of chunks([...keys], ROWS_PER_CALL))
         for (const { key, text } of (await this.#client.rows({ bucket, only })).rows)
           texts.set(slotOf({ bucket, key }), text);
     return records.map((name) => name && { ...name, values: valuesIn(texts.get(slotOf(name))) });

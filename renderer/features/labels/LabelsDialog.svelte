@@ -100,7 +100,9 @@
       {#if !source.isLoaded}
         {t('preparing', { done: source.done, count: keys.length })}
       {:else}
-        {perPage > 1 ? t('onSheets', { count: labels.length, sheets: pages.length }) : t('count', { count: labels.length })}
+        {perPage > 1
+          ? t('onSheets', { count: labels.length, sheets: pages.length })
+          : t('count', { count: labels.length })}
         {#if labels.length < keys.length}{t('omitted', { count: keys.length - labels.length })}{/if}
         {t('scaleHint')}
       {/if}

@@ -20,8 +20,24 @@ const A4 = { paper: 'a4', page: [210, 297] } as const;
 const LETTER = { paper: 'letter', page: [215.9, 279.4] } as const;
 const SINGLE = { columns: 1, rows: 1, gap: 0 } as const;
 
-const AVERY_L7160: LabelFormat = { id: 'a4-21', ...A4, label: [63.5, 38.1], columns: 3, rows: 7, gap: 2.54, product: 'Avery L7160' };
-const AVERY_5160: LabelFormat = { id: 'letter-30', ...LETTER, label: [66.675, 25.4], columns: 3, rows: 10, gap: 3.175, product: 'Avery 5160' };
+const AVERY_L7160: LabelFormat = {
+  id: 'a4-21',
+  ...A4,
+  label: [63.5, 38.1],
+  columns: 3,
+  rows: 7,
+  gap: 2.54,
+  product: 'Avery L7160',
+};
+const AVERY_5160: LabelFormat = {
+  id: 'letter-30',
+  ...LETTER,
+  label: [66.675, 25.4],
+  columns: 3,
+  rows: 10,
+  gap: 3.175,
+  product: 'Avery 5160',
+};
 
 export const FORMATS: readonly LabelFormat[] = [
   AVERY_L7160,
@@ -52,15 +68,31 @@ export interface Placed<T> {
  * Fills the pages row by row.
  * @param skipped The number of labels that the first sheet no longer has.
  */
-export function layOut<T>(labels: readonly T[], format: LabelFormat, skipped: number): readonly (readonly Placed<T>[])[] {
-  const { page, label: [width, height], columns, rows, gap } = format;
+export function layOut<T>(
+  labels: readonly T[],
+  format: LabelFormat,
+  skipped: number,
+): readonly (readonly Placed<T>[])[] {
+  const {
+    page,
+    label: [width, height],
+    columns,
+    rows,
+    gap,
+  } = format;
   const left = (page[0] - columns * width - (columns - 1) * gap) / 2;
   const top = (page[1] - rows * height) / 2;
   const pages: Placed<T>[][] = [];
   for (const [index, label] of labels.entries()) {
     const place = (index + skipped) % labelsPerPage(format);
     if (place === 0 || index === 0) pages.push([]);
-    pages.at(-1)?.push({ label, left: left + (place % columns) * (width + gap), top: top + Math.floor(place / columns) * height });
+    pages
+      .at(-1)
+      ?.push({
+        label,
+        left: left + (place % columns) * (width + gap),
+        top: top + Math.floor(place / columns) * height,
+      });
   }
   return pages;
 }

@@ -33,14 +33,17 @@ export default {
      *[other] { $count } Datensätze gibt es nicht mehr.
     }`,
     scaleHint: 'Drucken Sie mit 100 % und ohne Ränder.',
-    tooMany: 'Bis zu { $limit } Etiketten lassen sich auf einmal drucken, dies sind { $count }. Wählen Sie weniger Datensätze aus.',
+    tooMany:
+      'Bis zu { $limit } Etiketten lassen sich auf einmal drucken, dies sind { $count }. Wählen Sie weniger Datensätze aus.',
     failed: 'Die Etiketten konnten nicht vorbereitet werden. { $reason }',
     print: 'Drucken',
     close: 'Schließen',
     deleted: 'Dieses Etikett gehört zu „{ $title }“ in { $folder }. Der Datensatz wurde gelöscht.',
     showTrash: 'Papierkorb anzeigen',
-    unknown: 'Kein Datensatz hat dieses Etikett. Es kann zu einem anderen Team gehören oder zu einem Gerät, das noch nicht abgeglichen ist.',
-    arriving: 'Der Datensatz dieses Etiketts wurde verschoben, und dieses Gerät empfängt das noch. Scannen Sie es gleich noch einmal.',
+    unknown:
+      'Kein Datensatz hat dieses Etikett. Es kann zu einem anderen Team gehören oder zu einem Gerät, das noch nicht abgeglichen ist.',
+    arriving:
+      'Der Datensatz dieses Etiketts wurde verschoben, und dieses Gerät empfängt das noch. Scannen Sie es gleich noch einmal.',
     lookupFailed: 'Das Etikett konnte nicht nachgeschlagen werden. { $reason }',
   },
 } satisfies Translation<typeof t>;

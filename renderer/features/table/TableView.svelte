@@ -121,7 +121,13 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'labels', label: t('printLabels'), detail: t('table'), can: () => !table.loading && table.shown.length > 0, run: printLabels },
+      {
+        id: 'labels',
+        label: t('printLabels'),
+        detail: t('table'),
+        can: () => !table.loading && table.shown.length > 0,
+        run: printLabels,
+      },
     ]),
   );
 
@@ -188,7 +194,9 @@
         >
           {t('exportSelected')}
         </Button>{/if}
-      {#if !app.isPhone}<Button variant="ghost" data-testid="many-labels" onclick={printLabels}>{t('printLabels')}</Button>{/if}
+      {#if !app.isPhone}<Button variant="ghost" data-testid="many-labels" onclick={printLabels}>
+          {t('printLabels')}
+        </Button>{/if}
       <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
       {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
           {t('restoreSelected')}

@@ -148,9 +148,11 @@ for (let seed = 1; seed <= Number(process.env['ID_SEEDS'] ?? 8); seed += 1)
         if (id !== null && !texts.has(id)) texts.set(id, text);
         return;
       }
-      await device.move(title + pick(TITLES.filter((one) => one !== title)), pick(['this', 'older'] as const)).catch(
-        (error: unknown) => assert.ok(hasCode(error, 'KEY_EXISTS') || hasCode(error, 'QUORUM_UNREACHABLE'), String(error)),
-      );
+      await device
+        .move(title + pick(TITLES.filter((one) => one !== title)), pick(['this', 'older'] as const))
+        .catch((error: unknown) =>
+          assert.ok(hasCode(error, 'KEY_EXISTS') || hasCode(error, 'QUORUM_UNREACHABLE'), String(error)),
+        );
     };
     for (let round = 0; round < 3; round += 1) {
       await apart(async () => {

@@ -37,7 +37,16 @@ async function newTeam() {
     engines.push(membership.engine);
     return membership;
   };
-  const args = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', '--create-team', 'Shop', '--partitions', '8'];
+  const args = [
+    '--listen',
+    '/ip4/127.0.0.1/tcp/0',
+    '--no-mdns',
+    '--no-dht',
+    '--create-team',
+    'Shop',
+    '--partitions',
+    '8',
+  ];
   const options = parseStartOptions(['--data-dir', mkdtempSync(join(root, 'member-')), ...args], {});
   const member = await startMember(options, () => undefined, NOBODY, { ...realParts, openMembership });
   running.push(member);
@@ -52,7 +61,8 @@ async function newTeam() {
       const content = { value, encoding: 'utf8', contentType: 'application/json' } as const;
       await dispatch.call('put', { ...nameOf(path), ...content, ...(context !== '' && { context }) });
     },
-    move: (from: string, to: string, folder = false) => dispatch.call('move', { from: nameOf(from), to: nameOf(to), folder }),
+    move: (from: string, to: string, folder = false) =>
+      dispatch.call('move', { from: nameOf(from), to: nameOf(to), folder }),
     async id(path: string) {
       const { bucket, key } = nameOf(path);
       return (await dispatch.call('recordIds', { bucket, keys: [key] })).ids[0] ?? assert.fail('no id');
@@ -93,7 +103,12 @@ test('LB-3 an id follows renames, moves of folders and a swap, and passes to no 
   await put('stock/Drill');
   await put('stock/Saw');
   const [drill, saw] = [await id('stock/Drill'), await id('stock/Saw')];
-  for (const [from, to] of [['Drill', 'x'], ['Saw', 'Drill'], ['x', 'Saw']]) await move(`stock/${from}`, `stock/${to}`);
+  for (const [from, to] of [
+    ['Drill', 'x'],
+    ['Saw', 'Drill'],
+    ['x', 'Saw'],
+  ])
+    await move(`stock/${from}`, `stock/${to}`);
   assert.deepEqual([await find(drill), await find(saw)], ['stock/Saw', 'stock/Drill']);
   await move('stock/Saw', 'tools/power/Drill');
   await move('tools/power/', 'tools/electric/', true);
@@ -159,6 +174,9 @@ test('LB-10 the search finds a record by its id', async () => {
   const drill = await id('stock/Drill');
   await move('stock/Drill', 'stock/Old drill');
   const { hits } = await dispatch.call('search', { q: drill.toLowerCase() });
-  assert.deepEqual(hits.map(({ key, where, snippet }) => [key, where, snippet]), [['Old drill', 'id', drill]]);
+  assert.deepEqual(
+    hits.map(({ key, where, snippet }) => [key, where, snippet]),
+    [['Old drill', 'id', drill]],
+  );
   assert.deepEqual((await dispatch.call('search', { q: drill, bucket: 'notes' })).hits, []);
 });
