@@ -18,12 +18,6 @@ export function dateLocale(systemLocale: string): DateLocale {
   return { locale: language === 'en' ? 'en-GB' : language, hourCycle };
 }
 
-/** Whether numeric dates are written 12/21 rather than 21/12. @param locale Defaults to the system's. */
-export function isMonthFirst(locale?: string): boolean {
-  const parts = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'numeric' }).formatToParts();
-  return parts.findIndex(({ type }) => type === 'month') < parts.findIndex(({ type }) => type === 'day');
-}
-
 /** Cached, because constructing a format takes as long as rendering a whole list. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 

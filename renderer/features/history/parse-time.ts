@@ -3,7 +3,7 @@
  * always understood. Weekdays, months and relative times are also read in the languages of the system and the window.
  */
 /* eslint-disable ringleaf/no-bare-text -- The literals here are input grammar, not displayed text. */
-import { isMonthFirst } from '../../ui/date-format.ts';
+import { systemNotation } from '../../../main/shared/fields/notation.ts';
 import { t } from './messages.ts';
 import { languageTag } from '../../../main/shared/i18n/translator.ts';
 
@@ -76,7 +76,11 @@ const NUMBERED_DAY = /^(\d\d?)([./-])(\d\d?)(?:[./-](\d{4}|\d\d)?)?$/;
 const NAMED_DAY = /^(?:(\d\d?)\.? ?(\p{L}+)|(\p{L}+)\.? (\d\d?))\.?,?(?: (\d{4}))?$/u;
 
 /** Returns wall-clock milliseconds, or an error message if the text is not a past time. */
-export function parsePastTime(text: string, nowMs: number, monthFirst = isMonthFirst()): number | string {
+export function parsePastTime(
+  text: string,
+  nowMs: number,
+  monthFirst = systemNotation().isMonthFirst,
+): number | string {
   const said = text
     .trim()
     .toLowerCase()

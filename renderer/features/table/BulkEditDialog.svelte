@@ -9,7 +9,7 @@
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { CellStep, StepPhase } from './saving/cell-step.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { columnKind } from './columns.ts';
+  import { kindIn } from './cell-edit.ts';
   import { planChanges, sharedValue, type CellTarget } from './bulk-edit.ts';
   import { formatField, NAME_COLUMN, type TableRow } from './rows.ts';
   import { t } from './messages.ts';
@@ -40,9 +40,9 @@
   let step = $state.raw<CellStep | null>(null);
   const name = $derived(chosen === '' ? (column === NAME_COLUMN ? (fields[0] ?? '') : column) : chosen);
   /** Starts with the value that all records share, if any. */
-  let typed = $derived(sharedValue(rows, name));
+  let typed = $derived(sharedValue(rows, name, table.columns.find((one) => one.name === name)?.spec));
   const aims = $derived.by(() => {
-    const kind = columnKind(table.rows, name);
+    const kind = kindIn(table, name);
     return pasted ?? rows.map((row) => ({ row, column: name, kind, typed }));
   });
   const plan = $derived(planChanges(aims));

@@ -1,19 +1,31 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { parseDay } from '../../../main/shared/fields/kinds/date.ts';
+  import { systemNotation } from '../../../main/shared/fields/notation.ts';
   import Kbd from '../../ui/Kbd.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import { pasteOwnCells } from '../../ui/clipboard-cells.ts';
+  import CalendarButton from './cells/CalendarButton.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
   interface Props {
     editing: CellEditing;
     label: string;
+    /** A declared column reads numbers in the system's notation, which is how other programs receive them. */
+    isDeclared: boolean;
     onLeave: (event?: KeyboardEvent) => void;
     onFill: () => void;
   }
-  let { editing, label, onLeave, onFill }: Props = $props();
+  let { editing, label, isDeclared, onLeave, onFill }: Props = $props();
   const id = $props.id();
+
+  let calendar = $state<CalendarButton>();
+  const day = $derived(
+    editing.control === 'calendar'
+      ? String(JSON.parse(parseDay(editing.typed?.trim() ?? '', systemNotation()) ?? '""'))
+      : '',
+  );
 
   const COMMIT_KEYS = ['Enter', 'Tab', 'ArrowUp', 'ArrowDown'];
 
@@ -26,6 +38,10 @@
       return onFill();
     }
     if (hasModifier) return;
+    if (event.altKey && event.key === 'ArrowDown' && calendar !== undefined) {
+      event.preventDefault();
+      return calendar.open();
+    }
     if (event.key === 'Escape') editing.cancel();
     else if (!COMMIT_KEYS.includes(event.key)) return;
     else if (!editing.commit()) return event.preventDefault();
@@ -33,9 +49,14 @@
     onLeave(event);
   }
 
+  /** Enter saves the day, because a calendar also reports the days that the user passes with the arrow keys. */
+  function pickDay(picked: string): void {
+    [editing.typed, editing.validationError] = [picked, null];
+  }
+
   /** Focuses the input with the caret at the end. */
   function focus(input: HTMLInputElement): void {
-    input.focus();
+    if (!editing.isComposed) input.focus();
     const end = untrack(() => editing.typed?.length ?? 0);
     input.setSelectionRange(end, end);
   }
@@ -47,7 +68,8 @@
   {onkeydown}
   onblur={() => editing.commit() && onLeave()}
   oninput={() => (editing.validationError = null)}
-  onpaste={pasteOwnCells}
+  onfocus={() => (editing.isComposed = false)}
+  onpaste={isDeclared ? undefined : pasteOwnCells}
   aria-label={label}
   aria-invalid={editing.validationError !== null}
   aria-describedby={editing.validationError === null ? undefined : `${id}-fault`}
@@ -55,10 +77,12 @@
   data-testid="cell-editor"
   {@attach focus}
 />
+{#if editing.control === 'calendar'}<CalendarButton bind:this={calendar} {day} onPick={pickDay} />{/if}
 {#if editing.validationError === null && editing.selectedCells > 1}
   <!-- The button must not take the focus, because a blur would save the input to this cell only. -->
   <button
     type="button"
+    class="fill"
     tabindex="-1"
     data-testid="cell-fill"
     onpointerdown={(event) => event.preventDefault()}

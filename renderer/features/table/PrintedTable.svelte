@@ -4,7 +4,8 @@
   import type { RecordTable } from './record-table.svelte.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { printSheet } from '../editor/print-sheet.ts';
-  import { formatField, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { cellView } from './cells/cell-view.ts';
+  import { NAME_COLUMN, type TableRow } from './rows.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -63,11 +64,15 @@
     addLine(
       element.createTHead(),
       'th',
-      columns.map(({ name }) => visible(name === NAME_COLUMN ? nameTitle : name)),
+      columns.map(({ name, label }) => visible(name === NAME_COLUMN ? nameTitle : label)),
     );
     const body = element.createTBody();
-    const cellsOf = ({ key, fields }: TableRow): readonly string[] =>
-      columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(formatField(fields.get(name)))));
+    const cellsOf = (row: TableRow): readonly string[] =>
+      columns.map((column) =>
+        column.name === NAME_COLUMN
+          ? visible(row.key)
+          : visibleText(cellView(column, row, row.fields.get(column.name), table.links).text),
+      );
     for (const row of shown) addLine(body, 'td', cellsOf(row));
     return printSheet(
       shown.length < rows.length

@@ -16,9 +16,9 @@
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
-  import { isToggle } from '../../../main/shared/fields/record.ts';
   import { isGroup, keyOfLine, lineOfRow, linesOf, rowOfLine, type Line } from './views/groups/grid-lines.ts';
   import SumRow from './views/groups/SumRow.svelte';
+  import { InputMethod } from './cells/input-method.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -87,16 +87,60 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.target !== scroller || event.altKey) return;
-    // Invalid input keeps the cell editor open, so the focus returns to it.
-    if (editing.typed !== null)
-      return document.getElementById(idOf(mark.index, mark.column))?.querySelector('input')?.focus();
+    if (event.target !== scroller || inputMethod.takes(event)) return;
+    if (editing.typed !== null) return passToEditor(event);
+    if (event.altKey) return void (handleAltKey(event) && event.preventDefault());
     if (entersNewRow(event)) {
       event.preventDefault();
       return newName?.focus();
     }
     const pageRows = Math.max(1, Math.floor((scroller?.clientHeight ?? 0) / ROW_PX) - 2);
     if (mark.move(event, pageRows) || handleCellKey(event)) event.preventDefault();
+  }
+
+  function activeCell(): HTMLElement | null {
+    return document.getElementById(idOf(mark.index, mark.column));
+  }
+
+  /** The grid has the focus beside an open cell editor after a composition, or after a click with invalid input. */
+  function passToEditor(event: KeyboardEvent): void {
+    const input = activeCell()?.querySelector('input');
+    input?.focus();
+    event.stopPropagation();
+    const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
+    const copy = new KeyboardEvent('keydown', {
+      key,
+      shiftKey,
+      ctrlKey,
+      metaKey,
+      altKey,
+      bubbles: true,
+      cancelable: true,
+    });
+    if (input?.dispatchEvent(copy) === false) event.preventDefault();
+  }
+
+  /** The keys - and + begin a typed number, so a count changes with Alt and an arrow. */
+  function handleAltKey({ key }: KeyboardEvent): boolean {
+    if (key === 'ArrowUp' || key === 'ArrowDown') records.addToCount(key === 'ArrowUp' ? 1 : -1);
+    else if (key === 'Enter') activeCell()?.querySelector<HTMLElement>('[data-opens]')?.click();
+    else return false;
+    return true;
+  }
+
+  const inputMethod = new InputMethod({
+    onText: (text, isComposing) => records.compose(text, isComposing),
+    cell: activeCell,
+  });
+  /** An editable grid would raise a touch screen's keyboard. On the names, letters are shortcuts. */
+  const takesText = $derived(!isTouchScreen && mark.column > 0);
+  $effect(() => (takesText && scroller !== undefined ? inputMethod.attach(scroller) : undefined));
+  $effect(() => void (editing.typed === null && inputMethod.reset()));
+
+  /** Composed text is saved when the focus leaves, as typed text is. */
+  function onblur({ relatedTarget }: FocusEvent): void {
+    const staysInCell = relatedTarget instanceof Node && activeCell()?.contains(relatedTarget) === true;
+    if (editing.isComposed && !staysInCell) editing.commit();
   }
 
   /** Whether the key moves from the last record down to the new row. */
@@ -116,8 +160,7 @@
     else if (event.key === 'Enter' || event.key === 'F2') records.edit();
     else if (event.key === 'Delete' || event.key === 'Backspace') records.clear();
     else if (mark.column === 0) return false;
-    else if (event.key === ' ' && isToggle(mark.row.fields.get(table.columns[mark.column]?.name ?? '')))
-      void records.report(editing.toggle());
+    else if (event.key === ' ' && editing.canToggle) void records.report(editing.toggle());
     else if (event.key.length === 1) records.edit(event.key);
     else return false;
     return true;
@@ -144,9 +187,23 @@
   let isTappedAgain = false;
 
   function onclick(event: MouseEvent): void {
+    const button = countButtonAt(event);
+    if (button !== null) return addToCount(button);
     if (isOnTick(event) && !event.shiftKey && !mark.isRange && editing.typed === null)
       void records.report(editing.toggle());
     else if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
+  }
+
+  function countButtonAt({ target }: MouseEvent): HTMLElement | null {
+    return target instanceof Element ? target.closest<HTMLElement>('[data-add]') : null;
+  }
+
+  function addToCount(button: HTMLElement): void {
+    const cell = button.closest<HTMLElement>('[data-row]');
+    if (cell === null || !editing.commit()) return;
+    mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']));
+    scroller?.focus();
+    records.addToCount(Number(button.dataset['add']));
   }
 
   function isOnTick({ target }: MouseEvent): boolean {
@@ -218,6 +275,7 @@
     style:--columns={tracks.join(' ')}
     data-testid="table-grid"
     {onkeydown}
+    {onblur}
     {onmousedown}
     {onmousemove}
     {onclick}
@@ -226,7 +284,7 @@
     oncut={(event) => records.cut(event.clipboardData) && event.preventDefault()}
     onpaste={(event) => records.paste(event.clipboardData) && event.preventDefault()}
   >
-    <div class="sheet" style:width={`calc(${tracks.join(' + ')})`}>
+    <div class="sheet" contenteditable="false" style:width={`calc(${tracks.join(' + ')})`}>
       <TableHead {table} {folder} />
       {#if scroller !== undefined}
         <Virtualizer
@@ -248,7 +306,7 @@
             {:else}
               {@const index = rowOfLine(table.groups, line)}
               <RecordRow
-                {bucket}
+                {table}
                 {row}
                 {index}
                 {line}
@@ -263,6 +321,7 @@
                 {editing}
                 onLeave={leaveCell}
                 onFill={() => records.fill()}
+                onPicked={() => scroller?.focus()}
               />
             {/if}
           {/snippet}
@@ -322,8 +381,8 @@
   .sheet {
     min-height: 100%;
   }
-  /* Each row is a stacking context. Raising the edited row lets its hint overlap the rows below. */
-  .sheet :global(:has(> .row input)) {
+  /* Each row is a stacking context. Raising the active row lets a cell's hint overlap the rows below. */
+  .sheet :global(:has(> .row.raised)) {
     z-index: 1;
   }
 </style>

@@ -8,13 +8,16 @@
   import type { FormMarks } from '../text/form-marks.ts';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { Column } from './columns.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
   import type { TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';
   import CellValue from './CellValue.svelte';
+  import { cellView } from './cells/cell-view.ts';
+  import CellPicker from './cells/CellPicker.svelte';
   import { t } from './messages.ts';
 
   interface Props {
-    bucket: string;
+    table: RecordTable;
     row: TableRow;
     index: number;
     /** The position in the grid, which also counts the headings of groups. */
@@ -33,16 +36,34 @@
     onLeave: (event?: KeyboardEvent) => void;
     /** Writes the editor's input to all selected cells. */
     onFill: () => void;
+    /** Returns the focus to the grid. */
+    onPicked: () => void;
   }
-  let { bucket, row, index, line, columns, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill }: Props =
-    $props();
+  let {
+    table,
+    row,
+    index,
+    line,
+    columns,
+    active,
+    chosen,
+    isOpen,
+    marks,
+    idOf,
+    editing,
+    onLeave,
+    onFill,
+    onPicked,
+  }: Props = $props();
 
   const app = getApp();
+  const bucket = $derived(table.bucket);
+  const record = $derived({ bucket, key: row.key });
   const isChosen = (at: number): boolean => chosen !== null && at >= chosen[0] && at <= chosen[1];
 </script>
 
 <div
-  class={['row', { open: isOpen, conflict: row.inConflict }]}
+  class={['row', { open: isOpen, conflict: row.inConflict, raised: active > 0 }]}
   role="row"
   aria-rowindex={line + 2}
   data-testid="record"
@@ -84,13 +105,16 @@
     {:else}
       {@const mark = marks.fields.get(column.name)}
       {@const field = mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name))}
+      {@const view = cellView(column, row, field, table.links)}
+      {@const isEdited = active === at && editing.typed !== null}
       {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
       <div
         id={idOf(index, at)}
         class={[
           'cell',
-          field?.kind,
           {
+            json: field?.kind === 'json' && column.spec === undefined,
+            explained: active === at && view.shape === 'marked',
             active: active === at,
             chosen: isChosen(at),
             numeric: column.isNumeric,
@@ -105,16 +129,22 @@
         data-column={at}
         data-testid="cell"
       >
-        {#if active === at && editing.typed !== null}
+        {#if isEdited && editing.control !== 'picker'}
           <CellEditor
             {editing}
-            label={t('cellLabel', { column: visible(column.name), record: visible(row.key) })}
+            label={t('cellLabel', { column: visible(column.label), record: visible(row.key) })}
+            isDeclared={column.spec !== undefined}
             {onLeave}
             {onFill}
           />
         {:else if people.length > 0}
-          <span class="words"><CellValue {field} /></span><PeopleHere names={people} />
-        {:else}<CellValue {field} />{/if}
+          <span class="words">
+            <CellValue {view} spec={column.spec} {record} isActive={active === at} />
+          </span><PeopleHere names={people} />
+        {:else}<CellValue {view} spec={column.spec} {record} isActive={active === at} />{/if}
+        {#if isEdited && editing.control === 'picker' && column.spec !== undefined}
+          <CellPicker {table} {editing} spec={column.spec} {row} onClose={onPicked} />
+        {/if}
       </div>
     {/if}
   {/each}
@@ -146,6 +176,10 @@
   .active {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
+  .explained {
+    position: relative;
+    overflow: visible;
+  }
   .cell:has(> :global(input)) {
     position: relative;
     overflow: visible;
@@ -172,7 +206,8 @@
     font-variant-numeric: tabular-nums;
   }
   /* In the last column, the editor's hint extends to the left, where there is room. */
-  .cell:last-child > :global(button),
+  .cell:last-child > :global(.fill),
+  .cell:last-child > :global(.reason),
   .cell:last-child > :global([role='alert']) {
     right: 0;
     left: auto;

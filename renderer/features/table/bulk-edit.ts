@@ -1,6 +1,5 @@
 /** Plans bulk edits: one value for many cells, a pasted block, or filling down. */
-import type { FieldKind } from '../../../main/shared/fields/record.ts';
-import { fitsCell, parseCell, editorText } from './cell-edit.ts';
+import { fitsCell, parseCell, editorText, type CellKind } from './cell-edit.ts';
 import type { TableRow } from './rows.ts';
 import { writtenIn, type FieldChange } from './saving/save-field.ts';
 
@@ -15,8 +14,7 @@ export interface Changes {
 export interface CellTarget {
   readonly row: TableRow | undefined;
   readonly column: string;
-  /** The most common kind in the column. */
-  readonly kind: FieldKind;
+  readonly kind: CellKind;
   readonly typed: string;
 }
 
@@ -25,12 +23,12 @@ export function planChanges(aims: readonly CellTarget[]): Changes {
   let [leftOut, fault] = [0, null as string | null];
   for (const { row, column, kind, typed } of aims) {
     const field = row?.fields.get(column);
-    if (row?.text === undefined || row.inConflict || !fitsCell(field)) {
+    if (row?.text === undefined || row.inConflict || !fitsCell(field, kind)) {
       leftOut += 1;
       continue;
     }
     // Clearing a blank cell changes nothing, whether or not the field exists.
-    if (typed === '' && editorText(field) === '') continue;
+    if (typed === '' && editorText(field, kind) === '') continue;
     const read = parseCell(typed, field, kind);
     if ('fault' in read) fault ??= `${typed}: ${read.fault}`;
     else if (read.written !== field?.written) changes.push({ seen: row, column, written: read.written });
@@ -50,7 +48,7 @@ export function filledDown([first, ...others]: readonly TableRow[], columns: rea
 }
 
 /** The editor text that all rows share in this field, or `''` if they differ. */
-export function sharedValue(rows: readonly TableRow[], name: string): string {
-  const [first, ...others] = rows.map(({ fields }) => editorText(fields.get(name)));
+export function sharedValue(rows: readonly TableRow[], name: string, kind?: CellKind): string {
+  const [first, ...others] = rows.map(({ fields }) => editorText(fields.get(name), kind));
   return first !== undefined && others.every((typed) => typed === first) ? first : '';
 }

@@ -1,35 +1,82 @@
 /** Converts between a field and the text in a cell editor. */
+import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { typeOf } from '../../../main/shared/fields/column-types.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
+import { parseDay } from '../../../main/shared/fields/kinds/date.ts';
+import { systemNotation } from '../../../main/shared/fields/notation.ts';
 import { textOf, type FieldKind, type ParsedInput, type RecordField } from '../../../main/shared/fields/record.ts';
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
+import { columnKind } from './columns.ts';
+import type { TableRow } from './rows.ts';
 
-/** The text that the cell editor starts with. */
-export function editorText(field: RecordField | undefined): string {
-  if (field === undefined) return '';
-  return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
+/** A column's declaration, or else the most common kind of its values. That is `empty` if it is unknown. */
+export type CellKind = ColumnSpec | FieldKind;
+
+export interface TypedTable {
+  readonly rows: readonly TableRow[];
+  readonly columns: readonly { readonly name: string; readonly spec?: ColumnSpec }[];
 }
 
-/** Whether a cell can edit the field. Arrays, objects and multi-line text need the record's form. */
-export function fitsCell(field: RecordField | undefined): boolean {
+export function kindIn({ rows, columns }: TypedTable, name: string): CellKind {
+  return columns.find((column) => column.name === name)?.spec ?? columnKind(rows, name);
+}
+
+/** The control that edits a cell. */
+export function controlOf(field: RecordField | undefined, ofColumn: CellKind): string {
+  return typeof ofColumn === 'object' ? typeOf(ofColumn).control : kindNamed(cellKind(field, ofColumn)).control;
+}
+
+export function valueOfField(field: RecordField | undefined): unknown {
+  return field === undefined ? undefined : JSON.parse(field.written);
+}
+
+/** The text that the cell editor starts with. */
+export function editorText(field: RecordField | undefined, ofColumn?: CellKind, notation = systemNotation()): string {
+  if (field === undefined) return '';
+  if (typeof ofColumn !== 'object') return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
+  const type = typeOf(ofColumn);
+  if (field.kind !== 'number') return type.toInput(valueOfField(field), notation);
+  // The source keeps trailing zeros, and the digits of a long integer.
+  return type.filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
+}
+
+/** Whether a cell can edit the field. Other arrays than choices, objects and multi-line text need the record's form. */
+export function fitsCell(field: RecordField | undefined, ofColumn?: CellKind): boolean {
+  if (typeof ofColumn === 'object' && typeOf(ofColumn).control === 'none') return false;
+  if (typeof ofColumn === 'object' && ofColumn.kind === 'choices' && Array.isArray(valueOfField(field))) return true;
   return field === undefined || (field.kind !== 'json' && !/[\r\n]/.test(field.text));
 }
 
 /** Returns the cell's kind, or the column's if the cell is blank. */
-export function cellKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
+function cellKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
   return field === undefined || editorText(field) === '' ? ofColumn : field.kind;
 }
 
-/**
- * Parses a cell's input as the kind that `cellKind` returns. Other input becomes text, unless it looks mistyped.
- * @param ofColumn The column's most common kind, or `empty` if it is unknown.
- */
-export function parseCell(input: string, field: RecordField | undefined, ofColumn: FieldKind): ParsedInput {
+/** The kind that input is read as. Text among numbers or dates is corrected with a value of the column's kind. */
+export function inputKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
   const kind = cellKind(field, ofColumn);
+  return kind === 'text' && (ofColumn === 'number' || ofColumn === 'date') ? ofColumn : kind;
+}
+
+/**
+ * Parses a cell's input. A declared column keeps input of another kind as text, which the cell then marks. In other
+ * columns, the input has the kind that `inputKind` returns, or becomes text unless it looks mistyped.
+ */
+export function parseCell(
+  input: string,
+  field: RecordField | undefined,
+  ofColumn: CellKind,
+  notation = systemNotation(),
+): ParsedInput {
   const typed = withoutControls(input, ' ');
+  if (typeof ofColumn === 'object')
+    return { written: typeOf(ofColumn).parse(typed, notation) ?? JSON.stringify(typed) };
+  const kind = cellKind(field, ofColumn);
   const trimmed = typed.trim();
   if (trimmed === '') return { written: kind === 'text' || field?.kind === 'text' ? '""' : 'null' };
-  const { parse, mistyped } = kindNamed(kind);
-  const written = parse(trimmed);
+  const wanted = inputKind(field, ofColumn);
+  const written = wanted === 'date' ? parseDay(trimmed, notation) : kindNamed(wanted).parse(trimmed);
+  const { mistyped } = kindNamed(kind);
   if (written === undefined && mistyped?.pattern.test(trimmed) === true) return { fault: mistyped.message(trimmed) };
   return { written: written ?? JSON.stringify(typed) };
 }

@@ -153,8 +153,8 @@ export default {
     andMore: 'und { $count } weitere',
     nothingChanges: 'Es ändert sich nichts: Das steht schon da.',
     cellsSkipped: `{ $count ->
-       [one] 1 Zelle bleibt: Sie hat einen Konflikt oder lässt sich nur im Eintrag bearbeiten.
-      *[other] { $count } Zellen bleiben: Sie haben Konflikte oder lassen sich nur im Eintrag bearbeiten.
+       [one] 1 Zelle bleibt: Sie hat einen Konflikt, wird berechnet oder lässt sich nur im Eintrag bearbeiten.
+      *[other] { $count } Zellen bleiben: Sie haben Konflikte, werden berechnet oder lassen sich nur im Eintrag bearbeiten.
     }`,
     cellsOutside: `{ $count ->
        [one] 1 Zelle liegt außerhalb der Tabelle oder auf dem Namen eines Eintrags und wird ausgelassen. Neue Einträge importieren Sie mit einer Tabellendatei.

@@ -147,8 +147,8 @@ export const t = translator('table', {
   andMore: 'and { $count } more',
   nothingChanges: 'Nothing changes: it is there already.',
   cellsSkipped: `{ $count ->
-     [one] 1 cell stays: to merge first, or edited in the record itself.
-    *[other] { $count } cells stay: to merge first, or edited in the record itself.
+     [one] 1 cell stays: to merge first, computed, or edited in the record itself.
+    *[other] { $count } cells stay: to merge first, computed, or edited in the record itself.
   }`,
   cellsOutside: `{ $count ->
      [one] 1 cell lies beyond the table, or on the name of a record, and is left out. New records come in with a spreadsheet.

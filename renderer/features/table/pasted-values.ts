@@ -6,23 +6,24 @@
  *     1.250         1250 in German, 1.250 in English
  *     02/03/2026    2026-03-02, or 2026-02-03 in a month-first locale
  */
-import { isMonthFirst } from '../../ui/date-format.ts';
+import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { typeOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation, PastedNotation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
-import { textOf, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
+import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
+import { textOf, type RecordField } from '../../../main/shared/fields/record.ts';
 import { YEAR_LAST } from '../../../main/shared/fields/spellings.ts';
 import { decimalMarkIn } from '../../../main/shared/merge/amounts.ts';
 import { OWN_CELLS, type Block } from '../../ui/clipboard-cells.ts';
-import { editorText } from './cell-edit.ts';
-import { columnKind } from './columns.ts';
-import type { TableRow } from './rows.ts';
+import { editorText, kindIn, type CellKind, type TypedTable } from './cell-edit.ts';
 
 /**
  * Converts a pasted cell to input for a field of this kind.
  * @param at The cell's column in the block.
  */
-export type PasteConverter = (cell: string, kind: FieldKind, at: number) => string;
+export type PasteConverter = (cell: string, kind: CellKind, at: number) => string;
 
+const PLAIN_DECIMAL = /^-?\d+\.\d+$/;
 const THOUSANDS_AND_COMMA = /\d\.\d{3},\d/;
 
 /** Matches the HTML that a spreadsheet copies along with the text. Google Sheets omits `<table>` for a single cell. */
@@ -33,7 +34,9 @@ export function pasteConverter(
   block: Block,
   local = systemNotation(),
 ): PasteConverter {
-  if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
+  if (data === null) return (cell) => cell;
+  if (data.types.includes(OWN_CELLS))
+    return (cell, kind) => (typeof kind === 'object' ? translated(cell, kind, PLAIN_NOTATION, local) : cell);
   // Other text may come from a program, which writes numbers as JSON does.
   const isFormatted = SPREADSHEET_HTML.test(data.getData('text/html'));
   // Each column has its own notation, so that a version or a date such as 24.12 does not affect other columns.
@@ -49,16 +52,25 @@ export function pasteConverter(
     notations.set(at, notation);
     return notation;
   };
-  return (cell, kind, at) => kindNamed(kind).fromClipboard?.(cell.trim(), notationAt(at)) ?? cell;
+  return (cell, kind, at) => {
+    const notation = notationAt(at);
+    if (typeof kind !== 'object') return kindNamed(kind).fromClipboard?.(cell.trim(), notation) ?? cell;
+    const isJson = !notation.isFormatted && PLAIN_DECIMAL.test(cell.trim());
+    return translated(cell, kind, isJson ? PLAIN_NOTATION : notation, local);
+  };
+}
+
+/** Rewrites a number or a date of a declared column in another notation. */
+function translated(cell: string, spec: ColumnSpec, from: Notation, to: Notation): string {
+  const { filter, parse } = typeOf(spec);
+  const written = filter === 'values' || cell.trim() === '' ? undefined : parse(cell, from);
+  if (written === undefined) return cell;
+  return filter === 'days' ? String(JSON.parse(written)) : written.replace('.', to.decimalMark);
 }
 
 /** Converts pasted rows for new records. The first cell, the name, stays unchanged. */
-export function asRecords(
-  block: Block,
-  convert: PasteConverter,
-  { rows, columns }: { readonly rows: readonly TableRow[]; readonly columns: readonly { readonly name: string }[] },
-): Block {
-  const kinds = columns.map(({ name }) => columnKind(rows, name));
+export function asRecords(block: Block, convert: PasteConverter, table: TypedTable): Block {
+  const kinds = table.columns.map(({ name }) => kindIn(table, name));
   return block.map((cells) => cells.map((cell, at) => (at === 0 ? cell : convert(cell, kinds[at] ?? 'text', at))));
 }
 
@@ -78,12 +90,4 @@ function notationOf(cells: readonly string[], local: Notation, isFormatted: bool
     isFormatted: isFormatted || (mark === ',' && cells.some((cell) => THOUSANDS_AND_COMMA.test(cell))),
     isMonthFirst: !isDay(1) && (isDay(3) || local.isMonthFirst),
   };
-}
-
-let system: Notation | undefined;
-
-function systemNotation(): Notation {
-  const hasComma = (): boolean =>
-    new Intl.NumberFormat().formatToParts(1.5).some(({ type, value }) => type === 'decimal' && value === ',');
-  return (system ??= { decimalMark: hasComma() ? ',' : '.', isMonthFirst: isMonthFirst() });
 }

@@ -1,8 +1,9 @@
 /** The commands for a table's selected records and cells, and the notices that report their results. */
-import type { RecordField } from '../../../main/shared/fields/record.ts';
+import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
 import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-cells.ts';
 import { editorText } from './cell-edit.ts';
-import { sumOf } from './columns.ts';
+import { t as cellText } from './cells/messages.ts';
+import { sumOf, type Column } from './columns.ts';
 import { planChanges, type CellTarget } from './bulk-edit.ts';
 import { clipboardText, pasteConverter } from './pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from './rows.ts';
@@ -22,6 +23,19 @@ interface PendingEdit {
   readonly beyond: number;
 }
 
+/** A cell as a spreadsheet in the system's locale expects it. A link is its record's title. */
+function textForOthers(row: TableRow, { name, spec, type, valueOf }: Column): string {
+  if (spec === undefined || type === undefined) return clipboardText(row.fields.get(name));
+  const isComputed = spec.kind === 'formula' || spec.kind === 'link';
+  return isComputed ? type.toInput(valueOf(row), systemNotation()) : editorText(row.fields.get(name), spec);
+}
+
+/** A cell as it is stored. A formula is its result. */
+function textForTables(row: TableRow, { name, spec, type, valueOf }: Column): string {
+  if (type?.control === 'none') return type.toInput(valueOf(row), PLAIN_NOTATION);
+  return editorText(row.fields.get(name), spec, PLAIN_NOTATION);
+}
+
 export class SelectionCommands {
   readonly #app: App;
   readonly #session: TableSession;
@@ -30,10 +44,13 @@ export class SelectionCommands {
   readonly #focus: () => void;
   pendingEdit = $state.raw<PendingEdit | null>(null);
   readonly count = $derived.by(() => this.#session.selection.area.bottom - this.#session.selection.area.top + 1);
-  /** The sum of the selected numbers. */
+  /** The sum of the selected numbers. That of one declared column has its decimals and currency. */
   readonly sum = $derived.by(() => {
     const { table, selection } = this.#session;
-    return this.count > 1 ? sumOf(this.rows, table.columns.slice(selection.area.left, selection.area.right + 1)) : null;
+    const columns = table.columns.slice(selection.area.left, selection.area.right + 1);
+    const sum = this.count > 1 ? sumOf(this.rows, columns) : null;
+    const [only, other] = columns.filter(({ isNumeric }) => isNumeric);
+    return sum === null || other !== undefined ? sum : (only?.type?.format(sum) ?? sum);
   });
 
   constructor(app: App, session: TableSession, deletion: Deletion, focus: () => void) {
@@ -77,6 +94,7 @@ export class SelectionCommands {
     const { editing, selection } = this.#session;
     const begun = editing.begin(typed);
     if (selection.row === undefined || begun === 'editing') return;
+    if (begun === 'computed') return notify('info', cellText('computed'));
     // Typing a character must not navigate unexpectedly, so it only shows a hint.
     if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? 'editConflict' : 'editInRecord'));
     else
@@ -85,6 +103,27 @@ export class SelectionCommands {
         bucket: this.#session.table.bucket,
         key: selection.row.key,
       });
+  }
+
+  /** Shows the text of an input method in the active cell. Returns whether the cell editor has it. */
+  compose(text: string, isComposing: boolean): boolean {
+    const { editing, selection, table } = this.#session;
+    if (editing.isComposed) {
+      // A cancelled composition must not clear the cell.
+      if (text === '' && !isComposing) editing.cancel();
+      else editing.typed = text;
+    } else if (text !== '' && editing.typed === null) {
+      // A picker takes the focus, which would end the composition.
+      if (isComposing && table.columns[selection.column]?.type?.control === 'picker') return false;
+      if (isComposing) editing.begin(text);
+      else this.edit(text);
+      editing.isComposed = editing.isTyping;
+    }
+    return editing.isComposed;
+  }
+
+  addToCount(amount: number): void {
+    if (!this.#session.editing.addToCount(amount)) notify('info', cellText('notACount'));
   }
 
   open(): void {
@@ -162,14 +201,12 @@ export class SelectionCommands {
     const { left, right } = selection.area;
     if (data === null || selection.area.top < 0 || editing.typed !== null) return false;
     const columns = table.columns.slice(left, right + 1);
-    const cells = (valueOf: (field: RecordField | undefined) => string): string =>
+    const cells = (textOf: (row: TableRow, column: Column) => string): string =>
       writeBlock(
-        this.rows.map((row) =>
-          columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name)))),
-        ),
+        this.rows.map((row) => columns.map((column) => (column.name === NAME_COLUMN ? row.key : textOf(row, column)))),
       );
-    data.setData('text/plain', cells(clipboardText));
-    data.setData(OWN_CELLS, cells(editorText));
+    data.setData('text/plain', cells(textForOthers));
+    data.setData(OWN_CELLS, cells(textForTables));
     return true;
   }
 

@@ -89,7 +89,7 @@ export const declaredDate: Declared<string> = {
 };
 
 /** The notation decides only if day and month could be swapped. */
-function parseDay(input: string, { isMonthFirst }: Notation): string | undefined {
+export function parseDay(input: string, { isMonthFirst }: Notation): string | undefined {
   const text = withFullYear(input);
   const found = dateOf(text);
   const day = found === 'either' ? dateOf(text, isMonthFirst ? 'month-first' : 'day-first') : found;

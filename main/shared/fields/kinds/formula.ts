@@ -1,12 +1,12 @@
 /** A formula stores nothing. Callers pass its result, whose kind follows from the value. */
+import { FormulaError } from '../../formula/formula-error.ts';
 import { CalendarDate } from '../cell.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 import { dateKind } from './date.ts';
 import { numberFormat } from './number.ts';
 
-/** An error is represented by its short name, such as `#DIV/0!`. */
-type Result = number | string | boolean | { readonly short: string };
+type Result = number | string | boolean | FormulaError;
 
 export const declaredFormula: Declared<Result> = {
   name: 'formula',
@@ -20,7 +20,7 @@ export const declaredFormula: Declared<Result> = {
       return dateKind.recognizes(result) ? dateKind.format(result) : result;
     };
     return {
-      fits: (value): value is Result => typeof value !== 'object' || (value !== null && 'short' in value),
+      fits: (value): value is Result => typeof value !== 'object' || value instanceof FormulaError,
       misfit: () => t('valueInvalid'),
       format,
       parse: () => undefined,

@@ -1,7 +1,7 @@
 /** The stored format of a table's unsaved cells. */
 import { hasStrings, type DraftFormat } from '../../editor/drafts.ts';
 import { rowOf } from '../rows.ts';
-import { writtenIn, type FieldChange } from './save-field.ts';
+import { writtenIn, type Addition, type FieldChange } from './save-field.ts';
 
 interface CellDraft {
   readonly key: string;
@@ -14,6 +14,7 @@ interface CellDraft {
   readonly isTyped: boolean;
   /** Invalid input that was in the cell editor. */
   readonly typed?: string;
+  readonly addition?: Addition;
 }
 
 export const CELLS_FORMAT: DraftFormat<readonly FieldChange[]> = {
@@ -21,7 +22,7 @@ export const CELLS_FORMAT: DraftFormat<readonly FieldChange[]> = {
   decode: (json) => (Array.isArray(json) ? json.filter(isDraft).flatMap(changeOf) : []),
 };
 
-function draftOf({ seen, column, written, isTyped = false, typed }: FieldChange): CellDraft {
+function draftOf({ seen, column, written, isTyped = false, typed, addition }: FieldChange): CellDraft {
   const before = writtenIn(seen, column);
   const field = before === undefined ? '{}' : `{${JSON.stringify(column)}:${before}}`;
   return {
@@ -32,17 +33,33 @@ function draftOf({ seen, column, written, isTyped = false, typed }: FieldChange)
     context: isTyped ? seen.context : '',
     isTyped,
     ...(typed !== undefined && { typed }),
+    ...(addition !== undefined && { addition }),
   };
 }
 
-function changeOf({ key, column, written, text, context, isTyped, typed }: CellDraft): readonly FieldChange[] {
+function changeOf({
+  key,
+  column,
+  written,
+  text,
+  context,
+  isTyped,
+  typed,
+  addition,
+}: CellDraft): readonly FieldChange[] {
   const seen = rowOf({ key, text, context, siblings: 1 });
-  return seen === undefined ? [] : [{ seen, column, written, isTyped, ...(typed !== undefined && { typed }) }];
+  if (seen === undefined) return [];
+  return [{ seen, column, written, isTyped, ...(typed !== undefined && { typed }), ...(addition && { addition }) }];
 }
 
 function isDraft(value: unknown): value is CellDraft {
   return (
     hasStrings(value, ['key', 'column', 'text', 'context'], ['written', 'typed']) &&
-    typeof Reflect.get(value, 'isTyped') === 'boolean'
+    typeof Reflect.get(value, 'isTyped') === 'boolean' &&
+    (!('addition' in value) || isAddition(value.addition))
   );
+}
+
+function isAddition(value: unknown): value is Addition {
+  return hasStrings(value, ['writeId'], []) && Number.isFinite(Reflect.get(value, 'amount'));
 }

@@ -3,25 +3,26 @@
  * Changes are shown immediately; a change that fails is kept and reported until it is saved.
  */
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
-import { cellKind, fitsCell, parseCell, editorText } from '../cell-edit.ts';
+import { controlOf, fitsCell, inputKind, kindIn, parseCell, editorText, type CellKind } from '../cell-edit.ts';
+import { typeOf } from '../../../../main/shared/fields/column-types.ts';
 import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
-import { columnKind } from '../columns.ts';
 import { planChanges, filledDown, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
-import { NAME_COLUMN, type TableRow } from '../rows.ts';
+import { NAME_COLUMN, valueIn, type TableRow } from '../rows.ts';
 import { writtenIn, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, type CellPorts } from './cell-writes.ts';
+import { CountStep } from './count-step.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 import { t } from './messages.ts';
 
-export type StepNotice = StepResult<Step>;
+export type StepNotice = Omit<StepResult<Step>, 'tone'> & { readonly tone: StepResult['tone'] | 'error' };
 
 type StepMessage = 'cellsUndone' | 'cellsRedone';
-type Step = CellStep | RecordStep;
+type Step = CellStep | CountStep | RecordStep;
 
 export interface Pasted {
   readonly aims: readonly CellTarget[];
@@ -29,11 +30,11 @@ export interface Pasted {
   readonly beyond: number;
 }
 
-export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict';
+export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict' | 'computed';
 
 interface EditingPorts extends CellPorts {
-  /** Reports the cells that a retry skipped because others had changed them. */
-  readonly onRetried?: (notice: StepNotice) => void;
+  /** Reports a refused addition, and the cells that a retry skipped because others had changed them. */
+  readonly onNotice?: (notice: StepNotice) => void;
 }
 
 const UNDO_MAX = 200;
@@ -44,9 +45,9 @@ export class CellEditing {
   readonly #table: RecordTable;
   readonly #selection: CellSelection;
   readonly #writes: CellWrites;
-  readonly #onRetried: EditingPorts['onRetried'];
+  readonly #onNotice: EditingPorts['onNotice'];
   /** The edited cell as it was when editing began. The selection may have moved by the time it is saved. */
-  #cell: { readonly seen: TableRow; readonly column: string } | undefined;
+  #cell: { readonly seen: TableRow; readonly column: string; readonly kind: CellKind } | undefined;
   #done = $state.raw<readonly Step[]>([]);
   /** The redo stack. */
   #undone = $state.raw<readonly Step[]>([]);
@@ -55,10 +56,14 @@ export class CellEditing {
   /** The running undo or redo of whole records. The next undo or redo waits for it. */
   #recordUndo: Promise<void> | null = null;
   /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
-  #pending = $state.raw<readonly CellStep[]>([]);
+  #pending = $state.raw<readonly (CellStep | CountStep)[]>([]);
 
   /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
+  /** The control of the open cell editor. A `picker` only starts with `typed`, and ends with `pick` or `cancel`. */
+  control = $state('line');
+  /** The grid receives the input of an input method, so the cell editor must not take the focus. */
+  isComposed = false;
   validationError = $state<string | null>(null);
   /** Steps with cells that could not be saved. */
   readonly unsaved = $derived(this.#pending.filter(({ failed }) => failed > 0));
@@ -68,13 +73,15 @@ export class CellEditing {
     this.typed === null && this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
   /** The bulk change that is being written. */
-  readonly runningBulkStep = $derived(this.#pending.find((step) => step.isRunning && step.size > 1) ?? null);
+  readonly runningBulkStep = $derived(
+    this.#pending.filter((step) => step instanceof CellStep).find((step) => step.isRunning && step.size > 1) ?? null,
+  );
 
   constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
     this.#table = table;
     this.#selection = mark;
     this.#writes = new CellWrites(ports, table.bucket);
-    this.#onRetried = ports.onRetried;
+    this.#onNotice = ports.onNotice;
   }
 
   /** The number of selected cells, excluding the name column. */
@@ -90,11 +97,14 @@ export class CellEditing {
     const { row } = this.#selection;
     const column = this.#column;
     const field = row?.fields.get(column);
+    const kind = kindIn(this.#table, column);
     if (row?.inConflict === true) return 'in-conflict';
-    if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field)) return 'elsewhere';
-    this.#cell = { seen: row, column };
+    if (!fitsCell(undefined, kind)) return 'computed';
+    if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field, kind)) return 'elsewhere';
+    this.#cell = { seen: row, column, kind };
     this.#table.hold(row.key);
-    this.typed = typed ?? editorText(field);
+    this.control = controlOf(field, kind);
+    this.typed = typed ?? (this.control === 'picker' ? '' : editorText(field, kind));
     this.validationError = null;
     return 'editing';
   }
@@ -112,27 +122,61 @@ export class CellEditing {
     };
   }
 
+  /** Whether a cell editor other than a picker is open. */
+  get isTyping(): boolean {
+    return this.typed !== null && this.control !== 'picker';
+  }
+
   get isChanged(): boolean {
-    return this.typed !== null && this.typed !== editorText(this.#cell?.seen.fields.get(this.#cell.column));
+    if (!this.isTyping) return false;
+    return this.typed !== editorText(this.#cell?.seen.fields.get(this.#cell.column), this.#cell?.kind);
   }
 
   cancel(): void {
-    [this.typed, this.validationError, this.#cell] = [null, null, undefined];
+    [this.typed, this.validationError, this.#cell, this.isComposed] = [null, null, undefined, false];
     this.#table.release();
   }
 
-  /** Saves the cell and closes its editor. @returns false if the input is invalid; the editor then stays open. */
+  /** Saves the cell and closes its editor. @returns false if the input is invalid or a picker is open. */
   commit(): boolean {
     const cell = this.#cell;
     if (cell === undefined || this.typed === null) return true;
+    if (this.control === 'picker') return false;
     const input = this.#input;
     if (input !== undefined && 'fault' in input) {
       this.validationError = input.fault;
       return false;
     }
     this.cancel();
-    if (input !== undefined) this.#change({ ...cell, written: input.written });
+    if (input !== undefined) this.#change({ seen: cell.seen, column: cell.column, written: input.written });
     return true;
+  }
+
+  /** Saves the value of a picker and closes it. @param written `undefined` clears the cell. */
+  pick(written: string | undefined): void {
+    const cell = this.#cell;
+    if (cell === undefined || typeof cell.kind !== 'object') return;
+    this.cancel();
+    this.#change({ seen: cell.seen, column: cell.column, written: written ?? typeOf(cell.kind).blank });
+  }
+
+  /**
+   * Adds to the active cell, also in a record with siblings: the member applies an addition to all of them.
+   * @returns false unless the cell is a count that is a number or empty.
+   */
+  addToCount(amount: number): boolean {
+    const [{ row }, column] = [this.#selection, this.#column];
+    const kind = kindIn(this.#table, column);
+    if (row?.text === undefined || typeof kind !== 'object' || kind.kind !== 'count') return false;
+    if (!typeOf(kind).fits(valueIn(row, column))) return false;
+    this.#add(row, column, amount);
+    return true;
+  }
+
+  /** Whether a click or the space bar flips the active cell. */
+  get canToggle(): boolean {
+    const { row } = this.#selection;
+    return row !== undefined && isSwitch(row, this.#column, kindIn(this.#table, this.#column));
   }
 
   /**
@@ -163,10 +207,10 @@ export class CellEditing {
   toggle(): Promise<StepNotice | null> {
     const { row } = this.#selection;
     const field = row?.fields.get(this.#column);
-    if (row === undefined || row.inConflict || !isToggle(field)) return Promise.resolve(null);
+    if (row === undefined || row.inConflict || !this.canToggle) return Promise.resolve(null);
     const written = field?.written === 'true' ? 'false' : 'true';
     const flags = this.#targetsWith('').filter(
-      (aim) => aim.row?.inConflict === false && isToggle(aim.row.fields.get(aim.column)),
+      (aim) => aim.row?.text !== undefined && !aim.row.inConflict && isSwitch(aim.row, aim.column, aim.kind),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
       seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],
@@ -199,7 +243,7 @@ export class CellEditing {
     let beyond = 0;
     for (let along = 0; along < columns; along += 1) {
       const column = this.#table.columns[left + along]?.name;
-      const kind = column === undefined ? 'text' : columnKind(this.#table.rows, column);
+      const kind = column === undefined ? 'text' : kindIn(this.#table, column);
       for (let down = 0; down < rows; down += 1) {
         const typed = block[down % block.length]?.[along % width];
         const row = this.#table.shown[top + down];
@@ -207,8 +251,10 @@ export class CellEditing {
         // Skip the name column if the block is repeated across whole rows, or if it holds the record's own name.
         if (column === NAME_COLUMN && (width < columns || typed === row?.key)) continue;
         if (row === undefined || column === undefined || column === NAME_COLUMN) beyond += 1;
-        else
-          aims.push({ row, column, kind, typed: meant(typed, cellKind(row.fields.get(column), kind), along % width) });
+        else {
+          const ofCell = typeof kind === 'object' ? kind : inputKind(row.fields.get(column), kind);
+          aims.push({ row, column, kind, typed: meant(typed, ofCell, along % width) });
+        }
       }
     }
     return { aims, beyond };
@@ -246,7 +292,7 @@ export class CellEditing {
   /** @returns a notice, or `null` if the cell itself shows the result. */
   async undo(): Promise<StepNotice | null> {
     while (this.#recordUndo !== null) await this.#recordUndo;
-    const last = this.#done.findLast((step) => !(step instanceof CellStep && step.isSuperseded));
+    const last = this.#done.findLast((step) => !('isSuperseded' in step && step.isSuperseded));
     return last === undefined ? { tone: 'info', text: t('nothingToUndo') } : await this.undoStep(last);
   }
 
@@ -256,6 +302,7 @@ export class CellEditing {
     if (!this.#done.includes(step)) return null;
     this.#done = this.#done.filter((one) => one !== step);
     this.#undone = [...this.#undone, step];
+    if (step instanceof CountStep) return this.#awaitCountUndo(step, step.undo());
     return step instanceof CellStep
       ? this.#awaitCellUndo(step, step.undo(), 'cellsUndone')
       : this.#queueRecordUndo(() => step.undo());
@@ -267,6 +314,7 @@ export class CellEditing {
     if (last === undefined) return { tone: 'info', text: t('nothingToRedo') };
     this.#undone = this.#undone.slice(0, -1);
     this.#done = [...this.#done, last];
+    if (last instanceof CountStep) return this.#awaitCountUndo(last, last.run());
     return last instanceof CellStep
       ? this.#awaitCellUndo(last, last.run(), 'cellsRedone')
       : this.#queueRecordUndo(() => last.redo());
@@ -286,11 +334,14 @@ export class CellEditing {
 
   /** Applies the changes that a closed window could not save. Invalid input is put back into its cell editor. */
   async resume(changes: readonly FieldChange[]): Promise<StepNotice | null> {
-    const step = this.stepOf(changes.filter(({ typed }) => typed === undefined));
+    const step = this.stepOf(changes.filter(({ typed, addition }) => typed === undefined && addition === undefined));
     const lost = changes
       .filter((change) => change.typed !== undefined && !this.#reopen(change))
       .map(notRestoredSentence);
-    const notice = step.size === 0 ? null : await this.run(step);
+    const running = step.size === 0 ? null : this.run(step);
+    for (const { seen, column, addition } of changes)
+      if (addition !== undefined) this.#add(seen, column, addition.amount, addition.writeId);
+    const notice = await running;
     const sentences = [
       ...(step.saved === 0 ? [] : [t('draftsSaved', { count: step.saved })]),
       ...(notice === null ? [] : skippedSentences(step.skipped)),
@@ -303,7 +354,7 @@ export class CellEditing {
   retry(): void {
     void Promise.all(this.unsaved.map((step) => step.retry())).then((left) => {
       const [text] = skippedSentences(left.flat());
-      if (text !== undefined) this.#onRetried?.({ tone: 'info', text });
+      if (text !== undefined) this.#onNotice?.({ tone: 'info', text });
     });
   }
 
@@ -323,21 +374,29 @@ export class CellEditing {
   #openCellChange(): readonly FieldChange[] {
     const [cell, input] = [this.#cell, this.#input];
     if (cell === undefined || input === undefined) return [];
-    const invalid = { written: writtenIn(cell.seen, cell.column), typed: this.typed ?? '' };
-    return [{ ...cell, isTyped: true, ...('fault' in input ? invalid : { written: input.written }) }];
+    const { seen, column } = cell;
+    const invalid = { written: writtenIn(seen, column), typed: this.typed ?? '' };
+    return [{ seen, column, isTyped: true, ...('fault' in input ? invalid : { written: input.written }) }];
   }
 
   /** The parsed text of the cell editor; `undefined` if it is closed or unchanged. */
   get #input(): ReturnType<typeof parseCell> | undefined {
     if (this.typed === null || this.#cell === undefined || !this.isChanged) return undefined;
-    const { seen, column } = this.#cell;
-    return parseCell(this.typed, seen.fields.get(column), columnKind(this.#table.rows, column));
+    const { seen, column, kind } = this.#cell;
+    return parseCell(this.typed, seen.fields.get(column), kind);
   }
 
   async #awaitCellUndo(step: CellStep, turning: Promise<boolean>, message: StepMessage): Promise<StepNotice | null> {
     this.#track(step);
     this.#cellUndos = Promise.all([this.#cellUndos, turning]);
     return (await turning) ? noticeOf(step, message) : null;
+  }
+
+  async #awaitCountUndo(step: CountStep, turning: Promise<void>): Promise<null> {
+    this.#track(step);
+    this.#cellUndos = Promise.all([this.#cellUndos, turning]);
+    await turning;
+    return null;
   }
 
   async #queueRecordUndo(turn: () => Promise<StepNotice | null>): Promise<StepNotice | null> {
@@ -351,10 +410,12 @@ export class CellEditing {
     return this.#table.columns[this.#selection.column]?.name ?? NAME_COLUMN;
   }
 
-  /** The selected columns, excluding the name column. */
+  /** The selected columns, excluding the name column and formulas. */
   get #columns(): readonly string[] {
     const { left, right } = this.#selection.area;
-    return this.#table.columns.slice(left, right + 1).flatMap(({ name }) => (name === NAME_COLUMN ? [] : [name]));
+    return this.#table.columns
+      .slice(left, right + 1)
+      .flatMap(({ name, spec }) => (name === NAME_COLUMN || !fitsCell(undefined, spec) ? [] : [name]));
   }
 
   /** Targets every selected cell with the same text. */
@@ -362,7 +423,7 @@ export class CellEditing {
     const { top, bottom } = this.#selection.area;
     const rows = this.#table.shown.slice(Math.max(0, top), bottom + 1);
     return this.#columns.flatMap((column) => {
-      const kind = columnKind(this.#table.rows, column);
+      const kind = kindIn(this.#table, column);
       return rows.map((row) => ({ row, column, kind, typed }));
     });
   }
@@ -373,16 +434,34 @@ export class CellEditing {
     void step.run();
   }
 
-  #remember(step: CellStep): void {
-    for (const one of this.#pending) step.takeOver(one);
+  #add(seen: TableRow, column: string, amount: number, writeId?: string): void {
+    const step = new CountStep(this.#table, this.#writes, { seen, column, amount }, (text) =>
+      this.#onNotice?.({ tone: 'error', text }),
+    );
+    this.#remember(step);
+    void step.run(writeId);
+  }
+
+  #remember(step: CellStep | CountStep): void {
+    if (step instanceof CellStep)
+      for (const one of this.#pending) {
+        if (one instanceof CountStep) one.yieldTo(step);
+        else step.takeOver(one);
+      }
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_MAX);
     this.#track(step);
   }
 
-  #track(step: CellStep): void {
+  #track(step: CellStep | CountStep): void {
     this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
   }
+}
+
+/** An empty cell of a declared yes-or-no column can be flipped too. */
+function isSwitch(row: TableRow, column: string, kind: CellKind): boolean {
+  if (typeof kind !== 'object') return isToggle(row.fields.get(column));
+  return typeOf(kind).control === 'switch' && typeOf(kind).fits(valueIn(row, column));
 }
 
 /** Returns `null` for a single cell that shows the result itself. */

@@ -135,6 +135,10 @@ export class CellStep {
     if (!earlier.isRunning) earlier.#dropSuperseded();
   }
 
+  changes(key: string, column: string): boolean {
+    return this.#cells.some(({ change }) => change.seen.key === key && change.column === column);
+  }
+
   #dropSuperseded(): void {
     const unsaved = this.#pass.unsaved.filter(({ isSuperseded }) => !isSuperseded);
     this.#pass = { ...this.#pass, unsaved, pending: new Set(unsaved) };

@@ -2,11 +2,25 @@
 import type { OpenText } from '../../../context/moves.svelte.ts';
 import { SaveQueue } from '../../editor/saving.svelte.ts';
 import type { TableRow } from '../rows.ts';
-import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from './save-field.ts';
+import {
+  addToField,
+  saveField,
+  swapFields,
+  type Addition,
+  type FieldChange,
+  type FieldPorts,
+  type FieldSwap,
+  type Saved,
+} from './save-field.ts';
 
 export interface CellPorts extends FieldPorts {
   /** Makes a move or deletion of the record wait for its write. @returns a function that releases the record. */
   readonly hold?: (text: OpenText) => () => void;
+}
+
+interface AdditionSource {
+  readonly next: () => Addition | undefined;
+  readonly onSaved: (row: TableRow | undefined) => void;
 }
 
 /** @param earlier The record as the previous write in its queue saved it. */
@@ -40,6 +54,18 @@ export class CellWrites {
     return this.#enqueue(key, async () => {
       const swaps = swapsOf();
       return swaps.length === 0 ? undefined : await swapFields(this.#ports, this.#bucket, key, swaps);
+    });
+  }
+
+  /** Saves additions to one field until `next` has no more. */
+  async add(key: string, column: string, { next, onSaved }: AdditionSource): Promise<void> {
+    await this.#enqueue(key, async () => {
+      let row: TableRow | undefined;
+      for (let addition = next(); addition !== undefined; addition = next()) {
+        row = await addToField(this.#ports, { bucket: this.#bucket, key }, column, addition);
+        onSaved(row);
+      }
+      return row && { row, columns: [column] };
     });
   }
 

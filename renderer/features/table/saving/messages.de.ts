@@ -8,8 +8,8 @@ export default {
      *[other] { $count } Zellen geändert.
     }`,
     cellsSkipped: `{ $count ->
-      [one] 1 Zelle bleibt unverändert: erst zusammenzuführen, nur im Eintrag bearbeitbar oder von anderen geändert.
-     *[other] { $count } Zellen bleiben unverändert: erst zusammenzuführen, nur im Eintrag bearbeitbar oder von anderen geändert.
+      [one] 1 Zelle bleibt unverändert: erst zusammenzuführen, berechnet, nur im Eintrag bearbeitbar oder von anderen geändert.
+     *[other] { $count } Zellen bleiben unverändert: erst zusammenzuführen, berechnet, nur im Eintrag bearbeitbar oder von anderen geändert.
     }`,
     cellsChangedByOthers: `{ $count ->
       [one] 1 Zelle bleibt, da andere sie inzwischen geändert haben: { $records }.

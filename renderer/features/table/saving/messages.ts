@@ -6,8 +6,8 @@ export const t = translator('tableSaving', {
    *[other] { $count } cells changed.
   }`,
   cellsSkipped: `{ $count ->
-    [one] 1 cell stays: to merge first, edited in the record itself, or changed by others.
-   *[other] { $count } cells stay: to merge first, edited in the record itself, or changed by others.
+    [one] 1 cell stays: to merge first, computed, edited in the record itself, or changed by others.
+   *[other] { $count } cells stay: to merge first, computed, edited in the record itself, or changed by others.
   }`,
   cellsChangedByOthers: `{ $count ->
     [one] 1 cell stays, changed by others since: { $records }.

@@ -1,10 +1,10 @@
 /** Creates records from a table. They get the fields of the last rows and are saved immediately. */
-import type { KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
+import type { ColumnSpec, KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
 import { fieldsIn, recordTemplate } from '../../forms/record-template.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { parseCell } from '../cell-edit.ts';
-import { columnKind } from '../columns.ts';
+import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
 import { rowOf, type TableRow } from '../rows.ts';
 import { writtenIn } from './save-field.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
@@ -43,7 +43,7 @@ export async function addRecords(
   preset: Preset = [],
 ): Promise<Added> {
   const [rows, faults]: [TableRow[], string[]] = [[], []];
-  const like = recordTemplate(table.rows.slice(-NEIGHBOURS));
+  const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
   const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
   const begun = new Set<string>();
   await eachLimit(
@@ -62,6 +62,14 @@ export async function addRecords(
   );
   table.showSaved(rows);
   return { rows, errors: faults };
+}
+
+/** Gives each declared column its blank value. Formulas and deleted columns get no field. */
+function withBlanks(record: string, columns: readonly ColumnSpec[]): string {
+  return columns.reduce((text, spec) => {
+    const { control, blank } = typeOf(spec);
+    return withField(text, spec.field, control === 'none' || spec.deleted === true ? undefined : blank);
+  }, record);
 }
 
 async function addRecord(
@@ -178,11 +186,8 @@ export function cellsBeyond({ columns }: Pick<RecordTable, 'columns'>, block: re
 }
 
 /** Fills a template with one row's cells. Imported records repeat their name in a field, so that field is set too. */
-function filled(
-  record: string,
-  { rows, columns, nameTitle }: RecordTable,
-  [name = '', ...cells]: readonly string[],
-): string {
+function filled(record: string, table: RecordTable, [name = '', ...cells]: readonly string[]): string {
+  const { columns, nameTitle } = table;
   const hasNameField = fieldsIn(record).includes(nameTitle) && columns.every((column) => column.name !== nameTitle);
   const typed = [
     ...(hasNameField ? [[nameTitle, name] as const] : []),
@@ -191,7 +196,9 @@ function filled(
     ),
   ];
   return typed.reduce((text, [column, cell]) => {
-    const read = parseCell(cell, undefined, columnKind(rows, column));
+    const kind = kindIn(table, column);
+    if (!fitsCell(undefined, kind)) return text;
+    const read = parseCell(cell, undefined, kind);
     return withField(text, column, 'fault' in read ? JSON.stringify(cell) : read.written);
   }, record);
 }

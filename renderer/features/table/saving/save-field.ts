@@ -1,5 +1,5 @@
 /** Saves the fields of a table's records with the member's `patch` call. */
-import type { Api, PatchResult } from '../../../../main/contract/index.ts';
+import type { Api, KeyName, PatchResult } from '../../../../main/contract/index.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
 import { rowOf, type TableRow } from '../rows.ts';
 
@@ -13,6 +13,13 @@ export interface FieldChange {
   readonly isTyped?: boolean;
   /** Input in the cell's editor that does not parse yet. It goes into the draft only. */
   readonly typed?: string;
+  /** An unconfirmed addition to a count, which a draft holds instead of a new value. */
+  readonly addition?: Addition;
+}
+
+export interface Addition {
+  readonly amount: number;
+  readonly writeId: string;
 }
 
 /** A conditional change of a field. Values are JSON; `undefined` means that the field is absent. */
@@ -71,6 +78,16 @@ export async function swapFields(
   const result = await patch({ bucket, key, fields });
   const row = rowAfter(key, result);
   return row === undefined || result.applied.length === 0 ? undefined : { row, columns: result.applied };
+}
+
+/** Concurrent additions all count, and a retry with the same write id counts once. */
+export async function addToField(
+  { patch }: FieldPorts,
+  name: KeyName,
+  field: string,
+  { amount, writeId }: Addition,
+): Promise<TableRow | undefined> {
+  return rowAfter(name.key, await patch({ ...name, writeId, fields: [], add: [{ field, amount: String(amount) }] }));
 }
 
 function rowAfter(key: string, { text, context, write }: PatchResult): TableRow | undefined {

@@ -75,7 +75,7 @@ export class TableSession {
     const editing = (this.editing = new CellEditing(table, this.selection, {
       patch: (params) => this.saving.patch(params),
       hold: (text) => app.moves.hold(text),
-      onRetried: this.#report,
+      onNotice: this.#report,
     }));
     const drafts = (this.#drafts = new DraftSlot({
       storage: page.localStorage,
@@ -137,11 +137,15 @@ export class TableSession {
     this.#isInBackground = true;
   }
 
-  /** Applies the changes that closed windows left unsaved, one per cell. */
+  /** Applies the changes that closed windows left unsaved: each cell's last value, and the additions after it. */
   async #restoreDrafts(): Promise<void> {
     const changes = (await this.#drafts.adopt()).flat();
-    const byCell = new Map(changes.map((change) => [JSON.stringify([change.seen.key, change.column]), change]));
-    if (byCell.size > 0) this.#report(await this.editing.resume([...byCell.values()]));
+    const byCell = new Map<string, readonly FieldChange[]>();
+    for (const change of changes) {
+      const cell = JSON.stringify([change.seen.key, change.column]);
+      byCell.set(cell, change.addition === undefined ? [change] : [...(byCell.get(cell) ?? []), change]);
+    }
+    if (byCell.size > 0) this.#report(await this.editing.resume([...byCell.values()].flat()));
   }
 }
 

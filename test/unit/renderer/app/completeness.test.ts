@@ -46,6 +46,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
 const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {
   'Drawer.svelte': ['Escape', 'Tab'],
   'typed-ahead.ts': ['Escape', 'Tab'],
+  'input-method.ts': ['Dead'],
   'TitleField.svelte': ['Enter'],
   'PaletteDialog.svelte': ['ArrowDown', 'ArrowUp', 'Enter'],
   'SidePanel.svelte': ['ArrowDown', 'ArrowUp'],

@@ -125,7 +125,7 @@ test("TB-11 pasted numbers are read in the spreadsheet's notation", async () => 
   );
   mark.set(0, 2);
   mark.set(2, 2, true);
-  assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '"1.250"']);
+  assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '1250']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '1,250', 'x'), ['1.250', '1250', '"x"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '12,50', 'x'), ['1250', '12.50', '"x"'], 'the cells tell it');
   assert.deepEqual(

@@ -239,11 +239,11 @@ test('TB-6 the next window restores invalid input to its cell', async () => {
   const first = await begin();
   device.isGone = false;
   first.selection.set(1, 1);
-  first.editing.begin('1.12.2026');
+  first.editing.begin('31.2.2026');
   closeWindow();
   const later = { ...app } as App;
   const again = open(later);
-  await soon(async () => assert.equal(again.editing.typed, '1.12.2026'));
+  await soon(async () => assert.equal(again.editing.typed, '31.2.2026'));
   assert.deepEqual([again.selection.index, again.editing.validationError === null, told], [1, false, []]);
   again.editing.typed = '2026-12-01';
   again.leave(later);
@@ -262,7 +262,7 @@ test('TB-6 invalid input is reported if its cell is gone', async () => {
   });
   const first = await begin();
   first.selection.set(1, 1);
-  first.editing.begin('1.12.2026');
+  first.editing.begin('31.2.2026');
   closeWindow();
   const later = {
     ...app,
@@ -274,7 +274,7 @@ test('TB-6 invalid input is reported if its cell is gone', async () => {
   } as unknown as App;
   const again = open(later);
   await soon(async () =>
-    assert.deepEqual(told, ['“1.12.2026” was typed last time for bought of b, and is not saved.']),
+    assert.deepEqual(told, ['“31.2.2026” was typed last time for bought of b, and is not saved.']),
   );
   again.leave(later);
 });

@@ -1,0 +1,51 @@
+<script lang="ts">
+  /** Opens the picker of a choice, a person, a link or a file below the cell that contains this component. */
+  import { onDestroy, untrack } from 'svelte';
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import ValuePicker from '../../columns/controls/ValuePicker.svelte';
+  import type { RecordTable } from '../record-table.svelte.ts';
+  import { valueIn, type TableRow } from '../rows.ts';
+  import type { CellEditing } from '../saving/cell-editing.svelte.ts';
+
+  interface Props {
+    table: RecordTable;
+    editing: CellEditing;
+    spec: ColumnSpec;
+    row: TableRow;
+    onClose: () => void;
+  }
+  let props: Props = $props();
+
+  /** The picker edits the value that the user saw, and must not follow the row while it closes. */
+  const { table, editing, spec, row, onClose } = untrack(() => ({ ...props }));
+  const typed = editing.typed ?? '';
+  let anchor = $state<HTMLElement>();
+  let isOpen = true;
+
+  function close(): void {
+    isOpen = false;
+    editing.cancel();
+    onClose();
+  }
+
+  // The row or the column can disappear under an open picker.
+  onDestroy(() => {
+    if (isOpen) queueMicrotask(() => editing.cancel());
+  });
+</script>
+
+<span hidden {@attach (marker) => void (anchor = marker.parentElement ?? undefined)}></span>
+{#if anchor !== undefined}
+  <ValuePicker
+    {spec}
+    bucket={table.bucket}
+    key={row.key}
+    value={valueIn(row, spec.field)}
+    {anchor}
+    {typed}
+    schema={table.schema}
+    links={table.links}
+    onPick={(written) => editing.pick(written)}
+    onClose={close}
+  />
+{/if}

@@ -1,0 +1,15 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  tableCells: {
+    takeOne: 'Eins entnehmen',
+    addOne: 'Eins hinzufügen',
+    chooseDay: 'Tag im Kalender wählen',
+    linkGone: 'Eintrag nicht gefunden',
+    linkGoneReason: 'Der verlinkte Eintrag wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
+    fileMissing: '„{ $name }“ wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
+    computed: 'Eine Formel berechnet diese Spalte. Ändern Sie sie im Spaltenkopf.',
+    notACount: 'Nur eine Zahl in einer Bestandsspalte lässt sich erhöhen oder verringern.',
+  },
+} satisfies Translation<typeof t>;
