@@ -103,7 +103,7 @@
 <Popover.Root bind:open={() => true, (next) => !next && finish()}>
   <Popover.Portal>
     <Popover.Content
-      {...id !== undefined && { id }}
+      {...id === undefined ? {} : { id }}
       class="popover value-picker"
       role="dialog"
       aria-label={visible(spec.label)}
