@@ -175,7 +175,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
   import: {
     words: 'FILE|-',
     does: 'write a backup, new records or a spreadsheet',
-    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled'],
+    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled', 'amounts'],
     more: `A CSV, TSV or XLSX file needs a bucket; --key names the column with the keys:
   ringleaf import tools.xlsx --bucket tools --key Number
 A backup names its buckets itself. Each of its lines is one of "ringleaf export", or a new record:
@@ -219,6 +219,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   'expires-in-s': ['N', 'how long the invite is good'],
   'dry-run': ['', 'say what would be written, and write nothing'],
   'bring-back': ['', 'also write back what was changed or deleted since the backup'],
+  amounts: ['', 'read a new column of amounts such as 1.249,50 € as money, not as text'],
   respelled: ['', 'a row called 7 is about the record 007, as spreadsheets write such names'],
   reachable: ['', 'a backup of what can be read now, also while few devices are there'],
   deleted: ['', 'deleted keys too'],

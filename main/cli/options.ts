@@ -31,6 +31,7 @@ export const OPTIONS = {
   'expires-in-s': { type: 'string' },
   'dry-run': { type: 'boolean' },
   'bring-back': { type: 'boolean' },
+  amounts: { type: 'boolean' },
   respelled: { type: 'boolean' },
   reachable: { type: 'boolean' },
   deleted: { type: 'boolean' },
@@ -54,6 +55,7 @@ export type OptionName = Exclude<
   | 'unset'
   | 'dry-run'
   | 'bring-back'
+  | 'amounts'
   | 'respelled'
   | 'reachable'
   | 'deleted'

@@ -196,6 +196,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     headerRow: call.option('header-row'),
     dryRun: call.dryRun ? 'true' : undefined,
     respelled: call.findsRespelled ? 'true' : undefined,
+    amounts: call.given.includes('amounts') ? 'true' : undefined,
   };
   const ask: MemberRequest = {
     method: 'POST',
@@ -244,7 +245,7 @@ function remarksOn({
   warnings = [],
   warned,
 }: SheetReport): readonly string[] {
-  const { above = [], totalRow, sheets = [], links, comments } = leftOut;
+  const { above = [], totalRow, sheets = [], columns = [], links, comments } = leftOut;
   return [
     ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
     // A running member of an earlier release reports no heading row.
@@ -254,9 +255,10 @@ function remarksOn({
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
     ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),
+    ...columns.map((name) => `column ${printable(name)} is deleted in the bucket, and left out`),
     ...(links === undefined ? [] : [`link addresses are left out: ${printable(links.join(', '))}`]),
     ...(comments === undefined ? [] : [`comments are left out: ${printable(comments.join(', '))}`]),
-    ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${message}`),
+    ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`),
     ...(warned > warnings.length ? [`${warned - warnings.length} more warnings`] : []),
     ...respelled.map(
       ({ row, name, keys }) =>

@@ -13,7 +13,8 @@ const PROPERTIES_MAX = 64;
 const DEPTH_MAX = 8;
 const PROTOTYPE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
 
-const KINDS = [
+/** All kinds but `formula`, which stores no value. */
+export const STORED_KINDS = [
   'text',
   'number',
   'money',
@@ -25,11 +26,10 @@ const KINDS = [
   'person',
   'link',
   'file',
-  'formula',
 ] as const;
 
 const name = v.pipe(text(NAME_CHARS_MAX), v.check(isWellFormed, 'not valid Unicode'));
-export const id = v.pipe(
+const id = v.pipe(
   name,
   v.minLength(1),
   v.check((field) => field !== '__proto__', '"__proto__" is not allowed'),
@@ -40,7 +40,7 @@ const choices = v.pipe(list(name, CHOICES_MAX), distinct(String));
 
 export const COLUMN_PROPERTIES = {
   label: name,
-  kind: v.picklist(KINDS),
+  kind: v.picklist([...STORED_KINDS, 'formula']),
   hidden: v.boolean(),
   deleted: v.boolean(),
   decimals: integer(0, 20),

@@ -2,6 +2,7 @@
 import type { ErrorCode } from './error-code.ts';
 import type { RestoredKey } from './history.ts';
 import type { Phrase } from './phrase.ts';
+import type { ColumnSpec, DeclaredKind, SchemaChange } from './tables.ts';
 
 /** The part of the file that was read. */
 export interface SheetSource {
@@ -22,7 +23,7 @@ export interface RowMessage<Code> {
   readonly phrase?: Phrase;
 }
 
-export type SheetWarning = RowMessage<'TOO_MANY_CELLS' | 'STRAY_QUOTE'>;
+export type SheetWarning = RowMessage<'TOO_MANY_CELLS' | 'STRAY_QUOTE' | 'LINK_NOT_FOUND'>;
 
 export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;
@@ -34,6 +35,8 @@ export interface SheetReport extends SheetSource {
   /** The number of records that kept values which are newer than those in the file. Absent if 0. */
   readonly later?: number;
   readonly columns: readonly SheetColumn[];
+  /** The columns that the import declared, or that a dry run would declare. Absent if there are none. */
+  readonly declared?: readonly ColumnSpec[];
   /** The first 100 rows that were not imported, numbered as in the spreadsheet. */
   readonly failures: readonly RowMessage<ErrorCode>[];
   /** The total number of rows that were not imported. */
@@ -63,6 +66,8 @@ export interface SheetReport extends SheetSource {
     readonly totalRow?: number;
     /** The workbook's other non-empty sheets. */
     readonly sheets?: readonly string[];
+    /** The first 100 headings that name a deleted column. */
+    readonly columns?: readonly string[];
     /** The first 100 cells, such as `B2`, with a link address that their text does not show. */
     readonly links?: readonly string[];
     /** The first 100 cells with a comment. */
@@ -88,11 +93,15 @@ export interface SheetPart extends SheetSource {
   readonly isDone: boolean;
   /** Undo information for the records written since the previous part. Absent if there are none. */
   readonly written?: readonly RestoredKey[];
+  /** The changes that undo all that the import has done to the folder's columns so far. Absent if there are none. */
+  readonly undoColumns?: readonly SchemaChange[];
   /** Present in the last part. */
   readonly report?: SheetReport;
 }
 
 export interface SheetColumnPreview extends SheetColumn {
+  /** The declaration that the column has or gets. */
+  readonly spec?: ColumnSpec;
   /** The first distinct values of the column. */
   readonly examples: readonly string[];
 }
@@ -100,6 +109,8 @@ export interface SheetColumnPreview extends SheetColumn {
 /** The user's choices for a column, which override detection. */
 export interface SheetColumnChoice {
   readonly name: string;
-  readonly kind?: SheetColumn['kind'];
+  readonly kind?: Exclude<DeclaredKind, 'formula'>;
+  /** The bucket of a link column's records. */
+  readonly folder?: string;
   readonly dayOrder?: 'day-first' | 'month-first';
 }

@@ -26,5 +26,5 @@ export interface SheetCalls {
   /** Sends the next chunk in base64. After the last chunk, returns the progress within a second. */
   feedSheet: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => SheetPart;
   /** Stops the import. Rows already written are kept. */
-  stopSheet: (params: { readonly transferId: string }) => Pick<SheetPart, 'written'>;
+  stopSheet: (params: { readonly transferId: string }) => Pick<SheetPart, 'written' | 'undoColumns'>;
 }

@@ -1,9 +1,9 @@
 /** Calls that import a spreadsheet in chunks. Exports go through `startExport` in backup/calls.ts. */
 import * as v from 'valibot';
+import { STORED_KINDS } from '../columns/validation.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import type { WindowTransfers } from '../engine/open-transfers.ts';
 import { bucket, contentType, feedParams, flag, list, optional, text, transferParams } from '../formats/schemas.ts';
-import { COLUMN_KINDS } from '../shared/fields/kinds.ts';
 import { SheetImportTransfer } from './sheet-transfers.ts';
 
 export interface SheetsHost extends EngineHost {
@@ -17,7 +17,8 @@ const CELL_CHARS_MAX = 32_767;
 const cellText = text(CELL_CHARS_MAX);
 const columnChoice = v.strictObject({
   name: cellText,
-  kind: optional(v.picklist(COLUMN_KINDS.map(({ name }) => name))),
+  kind: optional(v.picklist(STORED_KINDS)),
+  folder: optional(bucket),
   dayOrder: optional(v.picklist(['day-first', 'month-first'])),
 });
 

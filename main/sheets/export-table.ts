@@ -1,5 +1,5 @@
 /**
- * Exports the records of a bucket as a table: the key, then a column for every field that any record has. An unreadable
+ * Exports the records of a bucket as a table: the key, the declared columns, and a column for every other field of any record. An unreadable
  * record fails the export, so that a partial table is never mistaken for a complete one. An export for the window
  * instead uses the available data, and reports what may be missing.
  */
@@ -16,6 +16,10 @@ import { withCounts } from '../moves/reads.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 
+import { readSchema } from '../columns/schemas.ts';
+import type { KeyName } from '../contract/index.ts';
+import { ExportColumns } from './columns/export-columns.ts';
+import { headingsOf } from './columns/headings.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, keyFromText } from './row-keys.ts';
 import { cellToText, type Cell } from '../shared/fields/cell.ts';
@@ -41,7 +45,10 @@ export interface ExportedTable {
   readonly away?: readonly string[];
 }
 
-type Fields = ReadonlyMap<string, Cell>;
+interface StoredRecord {
+  readonly json: string;
+  readonly fields: ReadonlyMap<string, Cell>;
+}
 
 export interface TableExport {
   /** Exports only these keys, in this order. */
@@ -68,18 +75,22 @@ export async function exportTable(
     lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
     away.note(page);
   };
-  const read = async (key: string): Promise<ReadOutcome> =>
-    isHereEnough
-      ? reach.read({ bucket, key })
-      : expect(await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
+  const readVersions = async (name: KeyName): Promise<ReadOutcome['siblings']> => {
+    const found = isHereEnough
+      ? await reach.read(name)
+      : expect(await executeWithRetry(engine, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+    const counted = found.siblings.length > 1 ? await withCounts(engine, name, found) : found;
+    return counted.siblings.filter(({ value }) => value !== undefined);
+  };
+  const readRecord = async (name: KeyName) => newestRecord(await readVersions(name))?.json;
+  const declared = new ExportColumns(engine, (await readSchema(engine, bucket)).columns, readRecord);
+  const read = (key: string) => readVersions({ bucket, key });
   const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, requiresAllOwners: false, onAway, read };
-  for await (const { key, found } of only === undefined
+  for await (const { key, found: siblings } of only === undefined
     ? everyKey(engine, walk)
     : readSelectedKeys(engine, walk, only)) {
-    const counted = found.siblings.length > 1 ? await withCounts(engine, { bucket, key }, found) : found;
-    const siblings = counted.siblings.filter(({ value }) => value !== undefined);
-    const fields = newestRecord(siblings);
-    if (fields === undefined) {
+    const record = newestRecord(siblings);
+    if (record === undefined) {
       leftOut += 1;
       continue;
     }
@@ -87,18 +98,26 @@ export async function exportTable(
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     if (bytes > BYTES_MAX)
       throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
-    for (const name of fields.keys()) columns.add(name);
+    const { json, fields } = record;
+    for (const name of fields.keys()) if (!declared.fields.has(name)) columns.add(name);
     count += 1;
-    if (count >= ROWS_MAX || columns.size >= COLUMNS_MAX)
+    if (count >= ROWS_MAX || declared.shown.length + columns.size >= COLUMNS_MAX)
       throw new ApiError(
         'VALUE_TOO_LARGE',
         t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
       );
-    records.add([key, ...Array.from(columns, (name) => fields.get(name) ?? null)]);
+    records.add([
+      key,
+      ...(await declared.cells(key, json, fields)),
+      ...Array.from(columns, (name) => fields.get(name) ?? null),
+    ]);
     if (onRecord?.() === false) break;
   }
   return {
-    rows: withHeading([KEY_COLUMN, ...columns], records),
+    rows: {
+      ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records),
+      formats: [undefined, ...declared.formats],
+    },
     leftOut,
     inConflict,
     ...(lacks.something && { isMaybeStale: true }),
@@ -138,10 +157,11 @@ function withHeading(heading: readonly string[], records: PackedRows): Rows {
 export async function withoutKeys(rows: Rows): Promise<Rows> {
   const duplicate = await keyDuplicateColumn(rows);
   if (duplicate === undefined) return rows;
+  const others = <T>(columns: readonly T[]): T[] => columns.filter((_, at) => at !== 0 && at !== duplicate);
   return {
+    formats: [undefined, ...others(rows.formats ?? [])],
     *[Symbol.iterator]() {
-      for (const cells of rows)
-        yield [cells[duplicate] ?? null, ...cells.filter((_, at) => at !== 0 && at !== duplicate)];
+      for (const cells of rows) yield [cells[duplicate] ?? null, ...others(cells)];
     },
   };
 }
@@ -154,7 +174,7 @@ async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
   for (const cells of rows) {
     if (candidates === undefined) {
       if (cells.lastIndexOf(KEY_COLUMN) > 0) return undefined;
-      candidates = [...cells.keys()].slice(1);
+      candidates = [...cells.keys()].slice(1).filter((at) => rows.formats?.[at] === undefined);
       continue;
     }
     const key = cellToText(cells[0]);
@@ -166,12 +186,16 @@ async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
   return duplicate;
 }
 
-function newestRecord(siblings: ReadOutcome['siblings']): Fields | undefined {
+function newestRecord(siblings: ReadOutcome['siblings']): StoredRecord | undefined {
   for (const { value } of siblings.toSorted((a, b) => b.writtenAt - a.writtenAt)) {
     if (value === undefined) continue;
     const text = encodeValue(value);
     const record = text.encoding === 'utf8' ? recordIn(text.value) : undefined;
-    if (record !== undefined) return new Map(record.parts.map((part) => [part.name, cellOf(part.value, text.value)]));
+    if (record === undefined) continue;
+    return {
+      json: text.value,
+      fields: new Map(record.parts.map((part) => [part.name, cellOf(part.value, text.value)])),
+    };
   }
   return undefined;
 }

@@ -12,6 +12,9 @@ import type { Engine } from '../engine/engine.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { matchesDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
+import { LinkCells, type LinkedCells } from './columns/link-cells.ts';
+import { withCounts } from '../moves/reads.ts';
+import type { Cell } from '../shared/fields/cell.ts';
 import { withFieldNamesOf, changedRecord, withDayOrderOf, newRecord } from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
@@ -43,6 +46,10 @@ interface ImportOptions {
   readonly onColumns?: (columns: readonly Column[]) => void;
   /** Called after each row. Returning `false` stops the import. */
   readonly onRow?: () => boolean;
+  /** Awaited before each write, with the cells of its row. */
+  readonly beforeWrite: (cells: readonly Cell[]) => Promise<void>;
+  /** Called for each title in a link column that names no record. */
+  readonly onMissingLink: (row: number, link: LinkedCells['missing'][number]) => void;
   /** Called after each write, with its undo information. */
   readonly onWritten?: (written: RestoredKey) => void;
 }
@@ -50,28 +57,25 @@ interface ImportOptions {
 export async function importTable(
   engine: Engine,
   keyed: KeyedTable,
-  { bucket, dryRun, isHereEnough = false, keepsLater = false, onColumns, onRow, onWritten }: ImportOptions,
+  options: ImportOptions,
 ): Promise<Omit<SheetReport, 'headerRow' | 'warnings' | 'warned'>> {
+  const { bucket, dryRun, isHereEnough = false, onColumns, onRow } = options;
   const counts: Counts = { written: 0, unchanged: 0, later: 0 };
   const failures: Failure[] = [];
-  const rows = keyed.rows.values();
   const giveWay = createYielder();
   const away = new OfflineDevices();
   const reach = new BulkAccess(engine, isHereEnough);
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
-  const work = async (): Promise<void> => {
+  const links = new LinkCells(engine, table, options);
+  const context = { ...options, engine, away, links };
+  const run = { isStopped: false };
+  const work = async (rows: Iterable<KeyedRow>): Promise<void> => {
     // The workers share one iterator, so each row is imported once.
     for (const row of rows) {
       await giveWay();
       try {
-        const { is, isLater } = await importRow(reach, table, row, {
-          bucket,
-          dryRun,
-          keepsLater,
-          away,
-          ...(onWritten !== undefined && { onWritten }),
-        });
+        const { is, isLater } = await importRow(reach, table, row, context);
         counts[is] += 1;
         counts.later += Number(isLater);
       } catch (error) {
@@ -79,10 +83,14 @@ export async function importTable(
         const phrase = error instanceof ApiError ? error.phrase : undefined;
         failures.push({ row: row.number, code, message, ...(phrase && { phrase }) });
       }
-      if (onRow?.() === false) return;
+      if (onRow?.() === false) run.isStopped = true;
+      if (run.isStopped) return;
     }
   };
-  await Promise.all(Array.from({ length: ROWS_AT_ONCE }, work));
+  for (const batch of links.batches()) {
+    const rows = batch.values();
+    if (!run.isStopped) await Promise.all(Array.from({ length: ROWS_AT_ONCE }, () => work(rows)));
+  }
   const columns = table.columns.map(({ name, kind, isEitherDate }) => ({
     name,
     kind,
@@ -115,7 +123,10 @@ async function adjustToExisting(
   for (const { key, plainKey, cells } of rows.slice(0, SAMPLE_ROWS)) {
     if (
       key instanceof ApiError ||
-      adjusted.every(({ name, field = name, hasEitherDates = false }) => field === name && !hasEitherDates)
+      adjusted.every(
+        ({ name, field = name, spec, hasEitherDates = false }) =>
+          (field === name || spec !== undefined) && !hasEitherDates,
+      )
     )
       continue;
     const named = await readNamed((name) => reach.read({ bucket, key: name }), key, plainKey).catch(() => undefined);
@@ -155,30 +166,33 @@ function columnsFor(
   return isNormalized === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
 }
 
+interface RowContext extends ImportOptions {
+  readonly engine: Engine;
+  readonly away: OfflineDevices;
+  readonly links: LinkCells;
+}
+
 async function importRow(
   reach: BulkAccess,
   table: KeyedTable,
   row: KeyedRow,
-  {
-    bucket,
-    dryRun,
-    keepsLater,
-    away,
-    onWritten,
-  }: Pick<ImportOptions, 'bucket' | 'dryRun' | 'keepsLater' | 'onWritten'> & { readonly away: OfflineDevices },
+  { engine, bucket, dryRun, keepsLater = false, away, links, beforeWrite, onMissingLink, onWritten }: RowContext,
 ): Promise<Imported> {
-  const { cells, isNumbered } = row;
+  const { isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
   const readKey = async (name: string): Promise<ReadOutcome> => {
     const read = await reach.read({ bucket, key: name });
     away.note(read);
-    return read;
+    // Versions that differ only in their counts are one record, as in an export.
+    return read.siblings.length > 1 ? withCounts(engine, { bucket, key: name }, read) : read;
   };
   const {
     key,
     read: { context, siblings },
   } = await readNamed(readKey, row.key, row.plainKey);
   const { stored, before } = storedVersion(key, siblings);
+  const { cells, missing } = await links.resolve(row.cells, before);
+  for (const link of missing) onMissingLink(row.number, link);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater && (await matchesDeleted(reach, { bucket, key }, columns, cells)))
@@ -192,6 +206,7 @@ async function importRow(
   if (isNumbered === true && before !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
   if (dryRun) return { is: 'written', isLater };
+  await beforeWrite(cells);
   const covered = await reach.write({
     bucket,
     key,

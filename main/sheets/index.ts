@@ -1,8 +1,10 @@
 /** Imports spreadsheet files into the records of a bucket, and exports records as spreadsheets. */
 import { ApiError } from '../contract/api-error.ts';
-import type { RestoredKey, SheetReport, SheetSource } from '../contract/index.ts';
+import type { RestoredKey, SchemaChange, SheetReport, SheetSource } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { inChunks } from './chunks.ts';
+import { planColumns } from './columns/column-plan.ts';
+import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
@@ -45,6 +47,10 @@ export interface SheetImport extends TableOptions {
    * reported. If `false`, they are reported only in a dry run.
    */
   readonly findsRespelled?: boolean;
+  /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
+  readonly readsAmounts?: boolean;
+  /** Called after each change of the folder's columns, with its undo. */
+  readonly onDeclared?: (undo: readonly SchemaChange[]) => void;
   /** Adds a translatable `phrase` to failures and warnings, for the window. */
   readonly withPhrases?: boolean;
   /** Called once the file is parsed, before the first row. */
@@ -60,7 +66,7 @@ export interface SheetImport extends TableOptions {
  * @throws ApiError if the file is not a table.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { keyColumn, findsRespelled, onTable } = request;
+  const { bucket, keyColumn, findsRespelled, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
   // With a key column, every row is a record, even one named "Total".
@@ -73,25 +79,30 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const keyed = sheet.hasInvalidBytes === true ? failDamagedRows(named) : named;
-  onTable?.(table, source);
+  const plan = await planColumns(named, await readFolder(engine, bucket), {
+    choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
+    formats: sheet.formats ?? [],
+    readsAmounts: request.readsAmounts === true,
+  });
+  const keyed = { ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named), columns: plan.columns };
+  const onColumns = (imported: readonly Column[]): void => {
+    const known = new Map([...imported, ...plan.ignored].map((column) => [column.index, column]));
+    const columns = table.columns.map((column) => ({ ...(known.get(column.index) ?? column), name: column.name }));
+    onTable?.({ ...table, columns }, source);
+  };
+  onColumns(plan.columns);
   const respelled = await findNormalizedNames(keyed, engine, request);
-  const onColumns = (known: readonly Column[]): void =>
-    onTable?.(
-      {
-        ...table,
-        columns: table.columns.map((column) => ({
-          ...(known.find(({ index }) => index === column.index) ?? column),
-          name: column.name,
-        })),
-      },
-      source,
-    );
+  const declarations = new ColumnDeclarations(engine, bucket, plan, request.onDeclared);
+  const missingLinks: SheetWarning[] = [];
   const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
     ...request,
     onColumns,
+    beforeWrite: (cells) => declarations.beforeWrite(cells),
+    onMissingLink: (row, link) => missingLinks.push(warning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link))),
   });
-  const warnings = warningsOf(sheet, table);
+  await declarations.finish();
+  const warnings = warningsOf(sheet, table, missingLinks);
+  const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
     ...source,
@@ -100,7 +111,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
       failures: report.failures.map(({ row, code, message }) => ({ row, code, message })),
       warnings: warnings.warnings.map(({ row, code, message }) => ({ row, code, message })),
     }),
-    ...fileNotes(sheet, table.above, total),
+    ...(report.written > 0 && plan.declarations.length > 0 && { declared: plan.declarations }),
+    ...fileNotes(sheet, table.above, total, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
 }
@@ -134,12 +146,14 @@ function fileNotes(
   { encoding, strayQuotes, workbook, links, comments }: Sheet,
   above: readonly number[],
   total: number | undefined,
+  deleted: readonly string[],
 ): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
   const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
   const leftOut = {
     ...(above.length > 0 && { above: above.slice(0, REPORTED_ROWS_MAX) }),
     ...(total !== undefined && { totalRow: total }),
     ...(sheets.length > 0 && { sheets }),
+    ...(deleted.length > 0 && { columns: deleted.slice(0, REPORTED_ROWS_MAX) }),
     ...(links !== undefined && { links }),
     ...(comments !== undefined && { comments }),
   };
@@ -157,10 +171,14 @@ function failDamagedRows(table: KeyedTable): KeyedTable {
   return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
 }
 
-/** Warnings about rows of a text file that can be imported but look wrong. */
-function warningsOf({ isTyped, strayQuotes = [] }: Sheet, table: Table): Pick<SheetReport, 'warnings' | 'warned'> {
+/** Warnings about rows that can be imported but look wrong. */
+function warningsOf(
+  { isTyped, strayQuotes = [] }: Sheet,
+  table: Table,
+  others: readonly SheetWarning[],
+): Pick<SheetReport, 'warnings' | 'warned'> {
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
-  const all = [...quotes, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
+  const all = [...quotes, ...others, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
   return { warnings: all.slice(0, REPORTED_ROWS_MAX), warned: all.length };
 }
 

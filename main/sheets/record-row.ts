@@ -14,20 +14,20 @@ import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } fro
 import { ApiError } from '../contract/api-error.ts';
 import { booleanOf } from '../shared/fields/spellings.ts';
 import { isEmpty, cellToText, type Cell } from '../shared/fields/cell.ts';
-import { isFormulaError } from './sheet.ts';
+import { choicesCell, choicesIn, isForeign } from './columns/declared-cells.ts';
+import { isFormulaError, withDecimals } from './sheet.ts';
 import type { Column } from './table.ts';
 import { timestampsIn, matchesText } from './text-readings.ts';
 import { columnKindNamed, kindOf } from '../shared/fields/kinds.ts';
 import { valueOfNode } from '../shared/fields/record.ts';
 import { t } from '../shared/messages/sheets.ts';
 
-type Value = string | number | boolean | null;
+type Value = string | number | boolean | null | readonly string[];
 
 /** The JSON of a new record, with one member per column. */
 export function newRecord(columns: readonly Column[], cells: readonly Cell[]): string {
   const members = columns.map(
-    (column) =>
-      `  ${JSON.stringify(column.field ?? column.name)}: ${JSON.stringify(valueOf(cells[column.index], column))}`,
+    (column) => `  ${JSON.stringify(column.field ?? column.name)}: ${jsonOf(cells[column.index], column)}`,
   );
   return members.length === 0 ? '{}' : `{\n${members.join(',\n')}\n}`;
 }
@@ -45,7 +45,7 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
     if (isEquivalent(stored, text, cell, column)) continue;
     if (stored !== undefined && isFormulaError(cell))
       throw new ApiError('BAD_REQUEST', t.phrase('formulaError', { column: column.name, error: cell.trim() }));
-    if (stored === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
+    if (stored === undefined) added.push([column.field ?? column.name, jsonOf(cell, column)]);
     else replaced.push({ from: stored.from, to: stored.to, written: writtenLike(stored, cell, column) });
   }
   const changed = withMembers(replaceAll(text, replaced), added);
@@ -53,7 +53,10 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
 }
 
 /** Tries the exact heading first, because a field name may have surrounding spaces. */
-function valueIn(members: ReadonlyMap<string, SourceNode>, { heading, name }: Column): SourceNode | undefined {
+function valueIn(members: ReadonlyMap<string, SourceNode>, column: Column): SourceNode | undefined {
+  const { heading, name, spec, isMatched } = column;
+  // A declared field differs from the heading if the heading is its label, or another column's field.
+  if (spec !== undefined && (isMatched === true || spec.field !== spec.label)) return members.get(spec.field);
   return (heading === undefined ? undefined : members.get(heading)) ?? members.get(name);
 }
 
@@ -62,7 +65,10 @@ export function withFieldNamesOf(text: string, columns: readonly Column[]): read
   const object = recordIn(text);
   const members = object && membersOf(object);
   return columns.map((column) =>
-    column.field !== undefined && members?.has(column.field) === false && members.has(column.name)
+    column.spec === undefined &&
+    column.field !== undefined &&
+    members?.has(column.field) === false &&
+    members.has(column.name)
       ? { ...column, field: column.name }
       : column,
   );
@@ -128,6 +134,10 @@ export function cellOf(node: SourceNode, source: string): Cell {
 
 function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
   const stored = node === undefined ? null : cellOf(node, text);
+  if (column.spec?.kind === 'choices' && node?.kind === 'array') {
+    const listed = choicesCell(cellToText(stored));
+    if (listed === cellToText(cell) || listed === choicesIn(column.spec, cell).join(', ')) return true;
+  }
   if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
   if (cellToText(stored) === cellToText(cell)) return true;
   if (node === undefined) return false;
@@ -179,6 +189,8 @@ function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Co
  * @throws ApiError if `node` is an array or an object and the cell is not JSON.
  */
 function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
+  if (column.spec?.kind === 'choices' || (column.spec !== undefined && isForeign(cell, column.spec)))
+    return jsonOf(cell, column);
   if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
   const text = cellToText(cell).trim();
@@ -187,10 +199,10 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
   return text;
 }
 
-/** Keeps the type of the replaced value: a string stays a string even in a column of numbers. */
+/** Keeps the type of the replaced value: a string stays a string even in a column of numbers, unless that is declared. */
 function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
-  if (!columnKindNamed(column.kind).isString) return cell;
+  if (!columnKindNamed(column.kind).isString) return column.isMatched === true ? valueOf(cell, column) : cell;
   return timestampLike(node.text, cell, column) ?? valueOf(cell, column);
 }
 
@@ -237,9 +249,22 @@ function numberLike(stored: number, cell: string, column: Column): string {
   return JSON.stringify(amount?.isExact === true ? amount.value : valueOf(cell, column));
 }
 
+function jsonOf(cell: Cell | undefined, column: Column): string {
+  const value = valueOf(cell, column);
+  return typeof value === 'number' ? withDecimals(value, column.decimals) : JSON.stringify(value);
+}
+
+/** A number would lose the leading zeros. */
+function isCode(cell: Cell | undefined, { kind }: Column): boolean {
+  return kind === 'number' && typeof cell === 'string' && /^\s*0\d/.test(cell);
+}
+
 /** A cell that does not fit the column's kind is stored as text. */
 function valueOf(cell: Cell | undefined, column: Column): Value {
   const text = cellToText(cell);
-  if (isEmpty(cell)) return column.kind === 'text' ? text : null;
+  const { spec } = column;
+  if (spec?.kind === 'choices') return choicesIn(spec, cell);
+  if (isEmpty(cell)) return column.kind === 'text' && spec?.kind !== 'link' ? text : null;
+  if (spec !== undefined && (isForeign(cell, spec) || (column.isMatched === true && isCode(cell, column)))) return text;
   return columnKindNamed(column.kind).fromCell(cell ?? null, text.trim(), column) ?? text;
 }

@@ -3,7 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import { cellToText } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
-import type { ExportPart, Params, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
+import type {
+  ExportPart,
+  Params,
+  RestoredKey,
+  SchemaChange,
+  SheetPart,
+  SheetReport,
+  SheetSource,
+} from '../contract/index.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { Transfer } from '../engine/open-transfers.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -31,6 +39,7 @@ export class SheetImportTransfer implements Transfer {
   #report: SheetReport | undefined;
   /** Writes that the window has not received yet. */
   #written: RestoredKey[] = [];
+  readonly #undoColumns: SchemaChange[] = [];
 
   constructor(engine: Engine, options: Params<'startSheet'>) {
     this.#engine = engine;
@@ -54,11 +63,12 @@ export class SheetImportTransfer implements Transfer {
     };
   }
 
-  /** Returns the writes since the previous call. */
-  takeWritten(): Pick<SheetPart, 'written'> {
+  /** Returns the writes since the previous call, and the undo of all changes of columns. */
+  takeWritten(): Pick<SheetPart, 'written' | 'undoColumns'> {
     const written = this.#written;
     this.#written = [];
-    return written.length === 0 ? {} : { written };
+    const undoColumns = [...this.#undoColumns];
+    return { ...(written.length > 0 && { written }), ...(undoColumns.length > 0 && { undoColumns }) };
   }
 
   /** Finishes the rows in progress and starts no new ones. */
@@ -89,6 +99,8 @@ export class SheetImportTransfer implements Transfer {
       isHereEnough: true,
       keepsLater: !overwrites,
       withPhrases: true,
+      readsAmounts: true,
+      onDeclared: (undo) => void this.#undoColumns.unshift(...undo),
       findsRespelled: respelled,
       choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
       keyColumn: key,
@@ -98,10 +110,11 @@ export class SheetImportTransfer implements Transfer {
       onTable: ({ columns: found, rows }, source) => {
         this.#pieces.length = 0;
         this.#seen = {
-          columns: found.map(({ name, kind, isEitherDate, index }) => ({
+          columns: found.map(({ name, kind, isEitherDate, spec, index }) => ({
             name,
             kind,
             ...(isEitherDate && { isEitherDate }),
+            ...(spec && { spec }),
             examples: examplesIn(rows, index),
           })),
           ...source,

@@ -1,18 +1,26 @@
 /** The raw rows and cells of a spreadsheet file, in any format. */
-import type { TextReading } from '../contract/index.ts';
+import type { ColumnSpec, TextReading } from '../contract/index.ts';
 import { CalendarDate, type Cell } from '../shared/fields/cell.ts';
 
 /** The maximum length of each list of rows in a report. */
 export const REPORTED_ROWS_MAX = 100;
 
+/** How a column shows its numbers. */
+export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'>;
+
 /** A table to export, with the heading row first. It can be iterated more than once. */
-export type Rows = Iterable<readonly Cell[]>;
+export interface Rows extends Iterable<readonly Cell[]> {
+  /** By column. */
+  readonly formats?: readonly (AmountFormat | undefined)[];
+}
 
 export interface Sheet {
   /** In ascending order. Empty rows may be omitted. */
   readonly rows: readonly TableRow[];
   /** The file's zero-based column for each index of `cells`. Absent if no column is omitted. */
   readonly columns?: readonly number[];
+  /** For each index of `cells`, the format of most of a workbook's numbers. */
+  readonly formats?: readonly (AmountFormat | undefined)[];
   /**
    * True for a workbook, which declares the type of each cell. In a text file, types are inferred from the spelling.
    */
@@ -52,6 +60,12 @@ export const isFormulaError = (cell: Cell | undefined): cell is string =>
 export function columnLetters(index: number): string {
   const last = String.fromCharCode(65 + (index % 26));
   return index < 26 ? last : columnLetters(Math.floor(index / 26) - 1) + last;
+}
+
+/** Pads a number with zeros. It is never rounded. */
+export function withDecimals(number: number, decimals: number | undefined): string {
+  const padded = decimals === undefined ? undefined : number.toFixed(decimals);
+  return padded !== undefined && Number(padded) === number && padded.includes(String(number)) ? padded : String(number);
 }
 
 /** Restores the class of a `CalendarDate`, which serialization drops. */

@@ -4,13 +4,15 @@
  */
 import { decimalMarkIn, haveFormat } from '../shared/merge/amounts.ts';
 import { ApiError } from '../contract/api-error.ts';
+import type { ColumnSpec, DeclaredKind } from '../contract/index.ts';
+import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
 import { dateOf, orderOf, withoutTime, type DayOrder } from '../shared/fields/spellings.ts';
 import { isEmpty, cellToText } from '../shared/fields/cell.ts';
 import { columnLetters, isFormulaError, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../shared/fields/kind.ts';
-import { COLUMN_KINDS, columnKindNamed, type ColumnKindName } from '../shared/fields/kinds.ts';
+import { COLUMN_KINDS, type ColumnKindName } from '../shared/fields/kinds.ts';
 import { t } from '../shared/messages/sheets.ts';
 
 export interface Column extends CellNotation {
@@ -20,6 +22,12 @@ export interface Column extends CellNotation {
   /** The name for a new field. Default: `name`. */
   readonly field?: string;
   readonly kind: ColumnKindName;
+  /** The declaration that the column has, or that the import gives it. */
+  readonly spec?: ColumnSpec;
+  /** The heading names a column that the folder has declared, so `field` is certain. */
+  readonly isMatched?: true;
+  /** The number of decimals to which a new record's number is padded, as in the file. */
+  readonly decimals?: number;
 
   /** The index into a row's cells. */
   readonly index: number;
@@ -43,7 +51,9 @@ export interface Table {
 
 /** The user's choices for a column, which override detection. */
 export interface ColumnChoice {
-  readonly kind?: string;
+  readonly kind?: DeclaredKind;
+  /** The bucket of a link column's records. */
+  readonly folder?: string;
   readonly dayOrder?: DayOrder;
 }
 
@@ -153,7 +163,7 @@ function detectFormat(
     isFormatted: haveFormat(spelled, decimalMark),
     ...(dayOrder !== undefined && { dayOrder }),
   } as const;
-  if (choice.kind !== undefined) return { kind: columnKindNamed(choice.kind).name, ...format };
+  if (choice.kind !== undefined) return { kind: readingKind(choice.kind), ...format };
   if (cells.length === 0) return { kind: 'text', ...format };
   const matching = COLUMN_KINDS.findLast(({ matchesCell }) =>
     cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', format)),

@@ -54,6 +54,7 @@ export default {
     headingEmptyLast:
       'Zeile { $row } ist leer und kann keine Überschriften enthalten. Die letzte Zeile mit Werten ist { $nearest }.',
 
+    linkNotFound: '„{ $column }“ nennt „{ $title }“, aber einen solchen Eintrag gibt es nicht.',
     strayQuote: 'Ein Anführungszeichen wird nicht geschlossen und als normales Zeichen gelesen.',
     tooManyCells:
       'Diese Zeile hat { $count } statt { $expected } Zellen. Ihre Werte stehen vielleicht in den falschen Spalten. Ein Wert mit dem Trennzeichen braucht Anführungszeichen.',

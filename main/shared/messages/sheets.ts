@@ -44,6 +44,7 @@ export const t = translator('sheets', {
   headingEmptyLast:
     'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the last one with values.',
 
+  linkNotFound: '"{ $column }" names "{ $title }", but there is no such record to link to.',
   strayQuote: 'A quote is never closed, and is read as a character.',
   tooManyCells:
     'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. A value that contains the separator needs quotes.',

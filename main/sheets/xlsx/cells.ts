@@ -1,7 +1,7 @@
 /** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
 import { unescapeFormula } from '../formula-escape.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
-import { columnAt, columnLetters } from '../sheet.ts';
+import { columnAt, columnLetters, type AmountFormat } from '../sheet.ts';
 import { fromIso, fromSerial } from './dates.ts';
 import { formatCode, type NumberFormat } from './number-formats.ts';
 import { damaged, type Attributes, type XmlVisitor } from './package.ts';
@@ -26,6 +26,7 @@ export interface WorksheetCell extends Position {
   readonly value: Cell;
   /** The stored number, if `value` is a code with leading zeros. */
   readonly unpadded: string | undefined;
+  readonly amountFormat: AmountFormat | undefined;
   readonly formula: string | undefined;
 }
 
@@ -83,6 +84,7 @@ export class CellReader implements XmlVisitor {
       column: this.#column,
       value,
       unpadded: isCode ? stored : undefined,
+      amountFormat: format?.kind === 'amount' ? format : undefined,
       formula: this.#formula,
     });
   }
@@ -93,7 +95,7 @@ export class CellReader implements XmlVisitor {
     if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined)
       return unescapeFormula(decodeText(this.#stored));
     if (stored === '') return this.#formula === undefined ? null : NOT_CALCULATED;
-    const timeFormat = format?.kind === 'code' ? undefined : format;
+    const timeFormat = format?.kind === 'code' || format?.kind === 'amount' ? undefined : format;
     switch (type) {
       case 's':
         return unescapeFormula(this.#sharedString(stored));

@@ -1,5 +1,7 @@
 /** A workbook stores dates, times and codes as numbers. Only the number format of a cell tells them apart (ECMA-376, part 1, 18.8.30). */
 import * as numfmt from 'numfmt';
+import { currencyOf, signIn } from '../columns/currencies.ts';
+import type { AmountFormat } from '../sheet.ts';
 import type { Package } from './package.ts';
 
 export interface TimeFormat {
@@ -15,7 +17,7 @@ export interface CodeFormat {
 }
 
 /** `undefined` for a plain number. */
-export type NumberFormat = TimeFormat | CodeFormat | undefined;
+export type NumberFormat = TimeFormat | CodeFormat | (AmountFormat & { readonly kind: 'amount' }) | undefined;
 
 /** Built-in formats of East Asian and Thai locales, whose codes depend on the locale. */
 const LOCALE_DATES: readonly number[] = [
@@ -38,6 +40,9 @@ const LITERALS: readonly string[] = [
   numfmt.TOKEN_PAREN,
   numfmt.TOKEN_CHAR,
 ];
+
+const NOT_AMOUNTS: readonly string[] = [numfmt.TOKEN_PERCENT, numfmt.TOKEN_EXP, numfmt.TOKEN_SCALE];
+const DECIMALS_MAX = 15;
 
 /** The number format of each cell style, indexed by a cell's `s` attribute. */
 export async function readNumberFormats(archive: Package, part: string): Promise<readonly NumberFormat[]> {
@@ -71,7 +76,8 @@ function formatOf(id: number, customCode: string | undefined): NumberFormat {
   if (type === 'error') return undefined;
   const tokens = numfmt.tokenize(code);
   const has = (wanted: string): boolean => tokens.some((token) => token.type === wanted);
-  if (type !== 'date' && type !== 'datetime' && type !== 'time') return codeFormat(tokens);
+  if (type !== 'date' && type !== 'datetime' && type !== 'time')
+    return codeFormat(tokens) ?? amountFormat(tokens, customCode !== undefined);
   return {
     kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date',
     showsFractions: has(numfmt.TOKEN_ZERO),
@@ -90,4 +96,26 @@ function codeFormat(tokens: ReturnType<typeof numfmt.tokenize>): CodeFormat | un
   const end = pattern.lastIndexOf(null) + 1;
   const isQuantity = pattern.slice(0, end).join('') === '' && pattern.slice(end).join('').trim() !== '';
   return pattern.filter((part) => part === null).length > 1 && !isQuantity ? { kind: 'code', pattern } : undefined;
+}
+
+/**
+ * The fixed decimals and the currency in a format's first section.
+ * @param isCustom The currency of a built-in format is that of the reader's system, so it is unknown.
+ */
+function amountFormat(all: ReturnType<typeof numfmt.tokenize>, isCustom: boolean): NumberFormat {
+  const end = all.findIndex(({ type }) => type === numfmt.TOKEN_BREAK);
+  const tokens = end < 0 ? all : all.slice(0, end);
+  if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return undefined;
+  const point = tokens.findIndex(({ type }) => type === numfmt.TOKEN_POINT);
+  const fraction = point < 0 ? [] : tokens.slice(point + 1).map(({ type }) => type);
+  const isFixed = !fraction.includes(numfmt.TOKEN_HASH) && !fraction.includes(numfmt.TOKEN_QMARK);
+  const decimals = isFixed ? fraction.filter((type) => type === numfmt.TOKEN_ZERO).length : 0;
+  const shown = tokens.map(({ type, value }) => {
+    if (type === numfmt.TOKEN_LOCALE) return String(value).replace(/-.*/s, '');
+    return LITERALS.includes(type) ? String(value) : ' ';
+  });
+  const sign = isCustom ? signIn(shown.join('')) : undefined;
+  const currency = sign && currencyOf(sign);
+  const format = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
+  return Object.keys(format).length === 0 ? undefined : { kind: 'amount', ...format };
 }

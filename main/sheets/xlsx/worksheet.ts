@@ -1,7 +1,7 @@
 /** One worksheet as a table of the rows and columns that have a value. Its declared dimension is ignored. */
 import { ApiError } from '../../contract/api-error.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
-import { REPORTED_ROWS_MAX, type Sheet } from '../sheet.ts';
+import { REPORTED_ROWS_MAX, type AmountFormat, type Sheet } from '../sheet.ts';
 import { CellReader, positionOf, referenceOf, type CellContext, type Position, type WorksheetCell } from './cells.ts';
 import { damaged, relationshipId, type Package } from './package.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -65,6 +65,15 @@ function bareAddress(address: string): string {
   return address.trim().replace(/^(?:mailto:|https?:\/\/)|\/$/g, '');
 }
 
+/** The most frequent format. A column with several currencies has none. */
+function commonFormat(counts: readonly (readonly [AmountFormat | undefined, number])[]): AmountFormat | undefined {
+  const [[common] = []] = counts.toSorted(([, a], [, b]) => b - a);
+  if (common === undefined) return undefined;
+  const { decimals, currency } = common;
+  const isOnly = currency !== undefined && counts.every(([format]) => (format?.currency ?? currency) === currency);
+  return { ...(decimals !== undefined && { decimals }), ...(isOnly && { currency }) };
+}
+
 interface GridRow {
   readonly number: number;
   /** Indexed by slot until the grid is finished, then by position in `columns`. */
@@ -78,9 +87,11 @@ interface GridRow {
 class Grid {
   readonly #rows = new Map<number, GridRow>();
   readonly #slots = new Map<number, number>();
+  /** By slot, how many numbers have each format. */
+  readonly #formats = new Map<number, Map<AmountFormat | undefined, number>>();
   #chars = 0;
 
-  add({ row: number, column, value, unpadded }: WorksheetCell): void {
+  add({ row: number, column, value, unpadded, amountFormat }: WorksheetCell): void {
     const slot = this.#slots.get(column) ?? this.#slots.size;
     const row = this.#rows.get(number) ?? { number, cells: [] };
     this.#slots.set(column, slot);
@@ -97,6 +108,9 @@ class Grid {
     }
     this.#set(row, slot, value);
     if (unpadded !== undefined) (row.unpadded ??= new Map()).set(slot, unpadded);
+    if (typeof value !== 'number') return;
+    const counts = this.#formats.get(slot) ?? new Map<AmountFormat | undefined, number>();
+    this.#formats.set(slot, counts.set(amountFormat, (counts.get(amountFormat) ?? 0) + 1));
   }
 
   valueAt(position: Position | undefined): Cell | undefined {
@@ -104,7 +118,7 @@ class Grid {
   }
 
   /** @param merges Ranges such as `A2:A4`. */
-  finish(merges: readonly string[]): Pick<Sheet, 'rows' | 'columns'> {
+  finish(merges: readonly string[]): Pick<Sheet, 'rows' | 'columns' | 'formats'> {
     const rows = [...this.#rows.values()]
       .filter(({ cells }) => !cells.every(isEmpty))
       .sort((a, b) => a.number - b.number);
@@ -118,7 +132,8 @@ class Grid {
       if (row.unpadded !== undefined)
         row.unpadded = new Map([...row.unpadded].map(([slot, number]) => [indexOf(slot), number]));
     }
-    return { rows, columns: sorted.map(([column]) => column) };
+    const formats = sorted.map(([, slot]) => commonFormat([...(this.#formats.get(slot) ?? [])]));
+    return { rows, columns: sorted.map(([column]) => column), ...(formats.some(Boolean) && { formats }) };
   }
 
   /** Copies a vertically merged cell into each non-empty row that it spans. */

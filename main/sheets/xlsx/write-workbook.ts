@@ -6,7 +6,8 @@ import { createYielder } from '../../engine/backoff.ts';
 import { inChunks } from '../chunks.ts';
 import { escapeInWorkbook } from '../formula-escape.ts';
 import { CalendarDate, cellToText, type Cell } from '../../shared/fields/cell.ts';
-import { columnLetters, type Rows } from '../sheet.ts';
+import { symbolOf } from '../columns/currencies.ts';
+import { columnLetters, type AmountFormat, type Rows } from '../sheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
 
 const CELL_CHARS_MAX = 32_767;
@@ -27,6 +28,10 @@ const SHEET_PART = 'xl/worksheets/sheet1.xml';
 /** Indexes into `cellXfs`. With the text format (49), a cell stays text when it is edited. */
 const TEXT_STYLE = 1;
 const DATE_STYLE = 2;
+const FIRST_AMOUNT_STYLE = 3;
+const FIRST_CUSTOM_FORMAT = 164;
+/** In characters. A spreadsheet shows `###` for a formatted number that is wider than its column. */
+const AMOUNT_WIDTH = 16;
 
 const FIXED_PARTS = {
   '[Content_Types].xml':
@@ -43,16 +48,6 @@ const FIXED_PARTS = {
     `<workbook xmlns="${MAIN}" xmlns:r="${RELATIONSHIPS}">` +
     '<bookViews><workbookView/></bookViews><sheets><sheet name="Sheet1" sheetId="1" r:id="rId1"/></sheets>' +
     '</workbook>',
-  'xl/styles.xml':
-    `<styleSheet xmlns="${MAIN}">` +
-    '<numFmts count="1"><numFmt numFmtId="164" formatCode="yyyy-mm-dd"/></numFmts>' +
-    '<fonts count="1"><font><sz val="12"/><name val="Calibri"/><family val="2"/></font></fonts>' +
-    '<fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills>' +
-    '<borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>' +
-    '<cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>' +
-    `<cellXfs count="3">${[0, 49, 164].map((format) => `<xf numFmtId="${format}" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>`).join('')}</cellXfs>` +
-    '<cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles>' +
-    '</styleSheet>',
 };
 
 const FROZEN_HEADING =
@@ -71,9 +66,13 @@ export async function* writeWorkbook(rows: Rows): AsyncGenerator<Uint8Array, voi
     zip.add(part);
     return part;
   };
-  for (const [name, xml] of Object.entries(FIXED_PARTS)) addPart(name).push(Buffer.from(DECLARATION + xml), true);
+  const byColumn = (rows.formats ?? []).map((format) => format && amountCode(format));
+  const codes = [...new Set(byColumn.filter((code) => code !== undefined))];
+  const styles = byColumn.map((code) => (code === undefined ? undefined : FIRST_AMOUNT_STYLE + codes.indexOf(code)));
+  const parts = { ...FIXED_PARTS, 'xl/styles.xml': stylesXml(codes) };
+  for (const [name, xml] of Object.entries(parts)) addPart(name).push(Buffer.from(DECLARATION + xml), true);
   const sheet = addPart(SHEET_PART);
-  for await (const xml of inChunks(sheetXml(rows, range))) {
+  for await (const xml of inChunks(sheetXml(rows, range, styles))) {
     sheet.push(xml);
     yield* chunks.splice(0);
   }
@@ -93,6 +92,32 @@ class DeflatedPart extends ZipPassThrough {
       isLast,
     );
   }
+}
+
+/** @param codes The number formats of the styles from `FIRST_AMOUNT_STYLE` on. */
+function stylesXml(codes: readonly string[]): string {
+  const custom = ['yyyy-mm-dd', ...codes].map(
+    (code, at) => `<numFmt numFmtId="${FIRST_CUSTOM_FORMAT + at}" formatCode="${code.replaceAll('"', '&quot;')}"/>`,
+  );
+  const ids = [0, 49, ...custom.map((_, at) => FIRST_CUSTOM_FORMAT + at)];
+  return (
+    `<styleSheet xmlns="${MAIN}">` +
+    `<numFmts count="${custom.length}">${custom.join('')}</numFmts>` +
+    '<fonts count="1"><font><sz val="12"/><name val="Calibri"/><family val="2"/></font></fonts>' +
+    '<fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills>' +
+    '<borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>' +
+    '<cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>' +
+    `<cellXfs count="${ids.length}">${ids.map((format) => `<xf numFmtId="${format}" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>`).join('')}</cellXfs>` +
+    '<cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles>' +
+    '</styleSheet>'
+  );
+}
+
+function amountCode({ decimals = 0, currency }: AmountFormat): string {
+  const digits = `#,##0${decimals === 0 ? '' : '.'}${'0'.repeat(decimals)}`;
+  if (currency === undefined) return digits;
+  const symbol = symbolOf(currency);
+  return symbol === undefined ? `${digits}\\ [$${currency}]` : `"${symbol}"${digits}`;
 }
 
 function relationships(targets: Readonly<Record<string, string>>): string {
@@ -123,18 +148,23 @@ async function checkedRange(rows: Rows): Promise<string> {
   return `A1:${columnLetters(width - 1)}${height}`;
 }
 
-function* sheetXml(rows: Rows, range: string): Generator<string, void> {
-  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}<sheetData>`;
+function* sheetXml(rows: Rows, range: string, styles: readonly (number | undefined)[]): Generator<string, void> {
+  const widths = styles.flatMap((style, at) =>
+    style === undefined ? [] : `<col min="${at + 1}" max="${at + 1}" width="${AMOUNT_WIDTH}" customWidth="1"/>`,
+  );
+  const columns = widths.length === 0 ? '' : `<cols>${widths.join('')}</cols>`;
+  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}${columns}<sheetData>`;
   let number = 0;
   for (const row of rows) {
     number += 1;
-    yield `<row r="${number}">${row.map((cell, at) => (cell === null ? '' : cellXml(cell, columnLetters(at) + String(number)))).join('')}</row>`;
+    yield `<row r="${number}">${row.map((cell, at) => (cell === null ? '' : cellXml(cell, columnLetters(at) + String(number), styles[at]))).join('')}</row>`;
   }
   yield '</sheetData></worksheet>';
 }
 
-function cellXml(cell: NonNullable<Cell>, reference: string): string {
-  if (typeof cell === 'number' && Number.isFinite(cell)) return `<c r="${reference}"><v>${cell}</v></c>`;
+function cellXml(cell: NonNullable<Cell>, reference: string, amountStyle: number | undefined): string {
+  const style = amountStyle === undefined ? '' : ` s="${amountStyle}"`;
+  if (typeof cell === 'number' && Number.isFinite(cell)) return `<c r="${reference}"${style}><v>${cell}</v></c>`;
   if (typeof cell === 'boolean') return `<c r="${reference}" t="b"><v>${Number(cell)}</v></c>`;
   if (cell instanceof CalendarDate && cell.iso >= FIRST_DATE) {
     return `<c r="${reference}" s="${DATE_STYLE}"><v>${(Date.parse(`${cell.iso}T00:00:00Z`) - SERIAL_ZERO_MS) / DAY_MS}</v></c>`;

@@ -37,6 +37,7 @@ export class FolderRestore {
   /** Counts previews, so that late responses for an earlier preview can be ignored. */
   #previews = 0;
   #restored = $state.raw<readonly RestoredKey[]>([]);
+  #undoColumns: (() => Promise<void>) | undefined;
   #isStopped = false;
 
   /** The name of the imported file, or `null` for a restore. */
@@ -77,9 +78,19 @@ export class FolderRestore {
     this.time = formatTimestamp(new Date(Date.now() - 3_600_000).toISOString(), Date.now());
   }
 
-  /** Creates the finished state for a spreadsheet import, so that it can be undone. */
-  static imported(api: BackApi, bucket: string, file: string, restored: readonly RestoredKey[]): FolderRestore {
+  /**
+   * Creates the finished state for a spreadsheet import, so that it can be undone.
+   * @param undoColumns Runs once the records are reverted.
+   */
+  static imported(
+    api: BackApi,
+    bucket: string,
+    file: string,
+    restored: readonly RestoredKey[],
+    undoColumns: () => Promise<void>,
+  ): FolderRestore {
     const back = new FolderRestore(api, bucket, null);
+    back.#undoColumns = undoColumns;
     [back.file, back.at, back.#restored, back.phase] = [file, Date.now(), restored, 'done'];
     return back;
   }
@@ -235,13 +246,15 @@ export class FolderRestore {
   }
 
   async undo(): Promise<void> {
-    await this.#go('undoing', 'undone', () =>
-      this.#inSteps(this.#restored, async (restored) => {
+    await this.#go('undoing', 'undone', async () => {
+      await this.#inSteps(this.#restored, async (restored) => {
         const { left } = await this.#api.undoRestore({ bucket: this.bucket, restored });
         this.left = [...this.left, ...left];
         this.undone += restored.length - left.length;
-      }),
-    );
+      });
+      // A record that somebody has changed since the import stays, and still needs its columns.
+      if (this.done === this.#restored.length && this.left.length === 0) await this.#undoColumns?.();
+    });
     this.#restored = this.#restored.slice(this.done);
     if (this.#restored.length > 0) this.phase = 'done';
   }

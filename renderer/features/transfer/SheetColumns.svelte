@@ -1,14 +1,26 @@
 <script lang="ts">
   /** Shows the detected sheet, heading row, key column and column kinds, and lets the user override them. */
   import { visible } from '../../../main/shared/visible.ts';
-  import type { SheetImport } from './sheet-import.svelte.ts';
-  import { COLUMN_KINDS } from '../../../main/shared/fields/kinds.ts';
+  import type { SheetColumnPreview } from '../../../main/contract/index.ts';
+  import { LINK_OPTION, type SheetImport } from './sheet-import.svelte.ts';
+  import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
   import { t } from './messages.ts';
 
   interface Props {
     sheet: SheetImport;
+    /** The folders that a column can link to. */
+    folders: readonly string[];
   }
-  let { sheet }: Props = $props();
+  let { sheet, folders }: Props = $props();
+
+  const KINDS = DECLARED_KINDS.filter(({ name }) => name !== 'link' && name !== 'formula');
+  const linkable = $derived([
+    ...new Set([...folders, sheet.folder, ...sheet.columns.map(({ spec }) => spec?.folder ?? '')].filter(Boolean)),
+  ]);
+
+  function optionOf({ kind, spec }: SheetColumnPreview): string {
+    return spec?.kind === 'link' ? LINK_OPTION + (spec.folder ?? '') : (spec?.kind ?? kind);
+  }
 </script>
 
 <div class="key source">
@@ -63,27 +75,38 @@
   </select>
 </label>
 <ul class={{ lower: sheet.charsets.length > 0 }} aria-label={t('columns')} data-testid="sheet-columns">
-  {#each sheet.columns as { name, kind, isEitherDate, examples } (name)}
+  {#each sheet.columns as column (column.name)}
+    {@const { name, spec, isEitherDate, examples } = column}
     <li>
       <div class="column">
         <span class="title">{visible(name)}</span>
         <span class="examples">{examples.map(visible).join(' · ')}</span>
         {#if isEitherDate}<span class="ask">{t('dayOrderUnknown')}</span>{/if}
       </div>
-      <select
-        aria-label={t('columnKind', { name: visible(name) })}
-        data-testid="sheet-kind"
-        data-column={name}
-        bind:value={() => sheet.choices.get(name) ?? kind, (word) => void sheet.choose(name, word)}
-      >
-        {#each COLUMN_KINDS as option (option.name)}
-          <option value={option.name}>{option.label()}</option>
-          {#if option.name === 'date'}
-            <option value="day-first">{t('dayFirst')}</option>
-            <option value="month-first">{t('monthFirst')}</option>
-          {/if}
-        {/each}
-      </select>
+      {#if spec?.deleted === true || spec?.kind === 'formula'}
+        <span class="skipped">{t(spec.deleted === true ? 'deletedColumn' : 'formulaColumn')}</span>
+      {:else}
+        <select
+          aria-label={t('columnKind', { name: visible(name) })}
+          data-testid="sheet-kind"
+          data-column={name}
+          bind:value={() => sheet.choices.get(name) ?? optionOf(column), (word) => void sheet.choose(name, word)}
+        >
+          {#each KINDS as option (option.name)}
+            {@const currency = option.name === 'money' && spec?.kind === 'money' ? spec.currency : undefined}
+            <option value={option.name}>
+              {currency === undefined ? option.label() : t('moneyIn', { kind: option.label(), currency })}
+            </option>
+            {#if option.name === 'date'}
+              <option value="day-first">{t('dayFirst')}</option>
+              <option value="month-first">{t('monthFirst')}</option>
+            {/if}
+          {/each}
+          {#each linkable as folder (folder)}
+            <option value={LINK_OPTION + folder}>{t('linkTo', { folder: visible(folder) })}</option>
+          {/each}
+        </select>
+      {/if}
     </li>
   {/each}
 </ul>
@@ -138,6 +161,12 @@
     color: var(--text-muted);
     font-size: var(--size-xs);
   }
+  .skipped {
+    max-width: 50%;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-align: end;
+  }
   .ask {
     color: var(--warn);
     font-size: var(--size-xs);
@@ -145,7 +174,7 @@
   select,
   [type='number'] {
     flex: none;
-    max-width: 13rem;
+    max-width: min(13rem, 55vw);
     height: var(--control-height);
     padding: 0 var(--space-2);
     border: 1px solid var(--line-strong);

@@ -88,7 +88,10 @@
     const undoable =
       imported.records.length === 0
         ? null
-        : FolderRestore.imported(app.client, imported.folder, imported.name, imported.records);
+        : FolderRestore.imported(app.client, imported.folder, imported.name, imported.records, async () => {
+            if (imported.columns.length > 0)
+              await app.client.changeSchema({ bucket: imported.folder, changes: imported.columns });
+          });
     if (undoable !== null) app.restores.add(undoable);
     if (!imported.isWhole) return;
     saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
@@ -114,11 +117,12 @@
 <!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
 {#snippet remarks()}
   {#if sheet.report?.leftOut !== undefined}
-    {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}
+    {@const { above = [], totalRow, sheets = [], columns, links, comments } = sheet.report.leftOut}
     <div class="left" data-testid="sheet-left">
       {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
       {#if totalRow !== undefined}<p>{t('totalRow', { row: totalRow })}</p>{/if}
       {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
+      {#if columns !== undefined}<p>{t('columnsLeftOut', { names: cellList(columns) })}</p>{/if}
       {#if links !== undefined}<p>{t('linksLeftOut', { cells: cellList(links) })}</p>{/if}
       {#if comments !== undefined}<p>{t('commentsLeftOut', { cells: cellList(comments) })}</p>{/if}
     </div>
@@ -195,7 +199,7 @@
       </label>
     {/if}
     {@render remarks()}
-    {#if sheet.columns.length > 0}<SheetColumns {sheet} />{/if}
+    {#if sheet.columns.length > 0}<SheetColumns {sheet} folders={app.buckets ?? []} />{/if}
     <div class="outcome" role="status" data-testid="sheet-outcome">
       {#if sheet.isChecking}
         <Progress label={t('comparing')} done={sheet.done} of={sheet.rows} />

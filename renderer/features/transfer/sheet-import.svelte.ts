@@ -7,6 +7,7 @@ import type {
   Api,
   Params,
   RestoredKey,
+  SchemaChange,
   SheetColumnChoice,
   SheetColumnPreview,
   SheetPart,
@@ -16,6 +17,7 @@ import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
 import { transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { validateName } from '../../client/key-name.ts';
+import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
 import { t } from './messages.ts';
 
 export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
@@ -28,14 +30,20 @@ const PIECE_BYTES = 512 * 1024;
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 
 /** The writes of one import, which may have been stopped or have failed. */
-export interface SheetWritten {
+export interface SheetWritten extends Readonly<Undo> {
   readonly folder: string;
   /** The file name. */
   readonly name: string;
-  /** The undo information. */
-  readonly records: readonly RestoredKey[];
   readonly isWhole: boolean;
 }
+
+interface Undo {
+  readonly records: RestoredKey[];
+  columns: readonly SchemaChange[];
+}
+
+/** The prefix of a column's option that makes it a link. The name of the linked folder follows. */
+export const LINK_OPTION = 'link:';
 
 export class SheetImport {
   readonly #api: SheetApi;
@@ -62,7 +70,7 @@ export class SheetImport {
   #source: Source = {};
   /** Lets a row named `7` update the record `007`. */
   respelled = $state(true);
-  /** By column: the name of a kind, or `day-first` or `month-first` for a date. */
+  /** By column: the name of a kind, `day-first` or `month-first` for a date, or a `LINK_OPTION`. */
   choices = $state.raw<ReadonlyMap<string, string>>(new Map());
   /** The possible charsets of a text file. Empty if the file's charset is certain. */
   charsets = $state.raw<readonly CharsetChoice[]>([]);
@@ -167,9 +175,9 @@ export class SheetImport {
     const { name } = this;
     // macOS reports file names in NFD, and members store names in NFC.
     const folder = this.folder.normalize('NFC');
-    const records: RestoredKey[] = [];
-    const isWhole = await this.#send('importing', records);
-    return { folder, name, records, isWhole };
+    const undo: Undo = { records: [], columns: [] };
+    const isWhole = await this.#send('importing', undo);
+    return { folder, name, ...undo, isWhole };
   }
 
   /** Stops the run. Records that were already written remain. */
@@ -182,7 +190,7 @@ export class SheetImport {
    * Returns whether an import ran to completion.
    * @param written Collects the undo information.
    */
-  async #send(stage: 'preview' | 'importing', written: RestoredKey[] = []): Promise<boolean> {
+  async #send(stage: 'preview' | 'importing', written: Undo = { records: [], columns: [] }): Promise<boolean> {
     const file = this.#file;
     if (file === null) return false;
     const run = ++this.#run;
@@ -202,7 +210,7 @@ export class SheetImport {
   }
 
   /** Returns `null` if the run was stopped or superseded. */
-  async #feed(file: File, run: number, dryRun: boolean, written: RestoredKey[]): Promise<SheetPart | null> {
+  async #feed(file: File, run: number, dryRun: boolean, written: Undo): Promise<SheetPart | null> {
     const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
@@ -220,7 +228,7 @@ export class SheetImport {
     for (let sent = 0, isLast = false; ;) {
       if (run !== this.#run) {
         const rest = await this.#api.stopSheet({ transferId }).catch(() => undefined);
-        written.push(...(rest?.written ?? []));
+        collect(written, rest ?? {});
         return null;
       }
       let piece = {};
@@ -231,7 +239,7 @@ export class SheetImport {
         piece = { bytes: toBase64(bytes), isLast };
       }
       const part = await this.#api.feedSheet({ transferId, ...piece });
-      written.push(...(part.written ?? []));
+      collect(written, part);
       if (run === this.#run && part.columns.length > 0) this.#show(part);
       if (part.isDone) return part;
     }
@@ -255,10 +263,16 @@ function folderOf(fileName: string): string {
     .trim();
 }
 
+function collect(undo: Undo, { written = [], undoColumns }: Pick<SheetPart, 'written' | 'undoColumns'>): void {
+  undo.records.push(...written);
+  undo.columns = undoColumns ?? undo.columns;
+}
+
 function choiceOf(name: string, option: string): SheetColumnChoice {
-  return option === 'day-first' || option === 'month-first'
-    ? { name, kind: 'date', dayOrder: option }
-    : { name, kind: option };
+  if (option === 'day-first' || option === 'month-first') return { name, kind: 'date', dayOrder: option };
+  if (option.startsWith(LINK_OPTION)) return { name, kind: 'link', folder: option.slice(LINK_OPTION.length) };
+  const kind = DECLARED_KINDS.find((one) => one.name === option)?.name;
+  return kind === undefined || kind === 'formula' ? { name } : { name, kind };
 }
 
 function troubleOf(error: unknown): TransferError {

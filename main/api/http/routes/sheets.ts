@@ -18,17 +18,19 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       path: '/v1/buckets/:bucket/import',
       async handle({ request, query, response }, { bucket = '' }) {
         const { importSheet, SHEET_BYTES_MAX } = await sheets();
-        const { key, sheet, headerRow, dryRun, respelled } = pick(query, {
+        const { key, sheet, headerRow, dryRun, respelled, amounts } = pick(query, {
           key: 'text',
           sheet: 'text',
           headerRow: 'number',
           dryRun: 'boolean',
           respelled: 'boolean',
+          amounts: 'boolean',
         });
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
           dryRun: dryRun === true,
+          readsAmounts: amounts === true,
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
           ...(typeof sheet === 'string' && { sheet }),

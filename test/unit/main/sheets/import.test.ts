@@ -419,7 +419,9 @@ test('SH-11 the window imports locally while other devices are offline', async (
     execute: async (command: Command): Promise<Outcome> => {
       const isHere = (command.kind === 'get' && command.r === 'one') || (command.kind === 'put' && command.w === 'any');
       asked.push(`${command.kind}${isHere ? ' here' : ''}`);
-      return isHere ? execute(command) : { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
+      return isHere || command.kind === 'import-bucket'
+        ? execute(command)
+        : { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
     },
   };
   const options = { bucket: 'b', contentType: 'text/csv', dryRun: false };

@@ -1,6 +1,7 @@
-/** A fake engine that keeps one bucket in memory, and reads, writes and lists like a single member. */
+/** A fake engine that keeps one bucket and its columns in memory, and reads, writes and lists like a single member. */
 import type { Engine } from '../../../../main/engine/engine.ts';
 import {
+  COLUMNS_BUCKET,
   DEFAULT_SETTINGS,
   type BucketSettings,
   type Command,
@@ -15,10 +16,11 @@ type Sibling = ReadOutcome['siblings'][number];
 export class OneBucket {
   readonly keys = new Map<string, readonly Sibling[]>();
   readonly #earlier = new Map<string, readonly Sibling[]>();
+  #schemas: OneBucket | undefined;
   writes = 0;
   settings: BucketSettings = DEFAULT_SETTINGS;
   readonly engine = {
-    execute: (command: Command) => Promise.resolve(this.#execute(command)),
+    execute: (command: Command) => Promise.resolve(this.#holderOf(command).#execute(command)),
     bucketSettings: () => this.settings,
   } as unknown as Engine;
 
@@ -37,6 +39,10 @@ export class OneBucket {
 
   json(key: string): unknown {
     return JSON.parse(this.text(key) ?? 'null');
+  }
+
+  #holderOf(command: Command): OneBucket {
+    return 'bucket' in command && command.bucket === COLUMNS_BUCKET ? (this.#schemas ??= new OneBucket()) : this;
   }
 
   #execute(command: Command): Outcome {

@@ -1,0 +1,112 @@
+/** Turns the titles in an import's link columns into permanent ids. */
+import type { KeyName } from '../../contract/index.ts';
+import type { Engine } from '../../engine/engine.ts';
+import { BulkAccess } from '../../engine/offline-fallback.ts';
+import { toKey } from '../../formats/names.ts';
+import { recordIds, resolveIds } from '../../ids/ids.ts';
+import { cellToText, isEmpty, type Cell } from '../../shared/fields/cell.ts';
+import { isRecordId } from '../../shared/record-id.ts';
+import { recordIn } from '../record-row.ts';
+import type { KeyedRow, KeyedTable } from '../row-keys.ts';
+import type { Column } from '../table.ts';
+
+export interface LinkedCells {
+  readonly cells: readonly Cell[];
+  /** The titles that name no record. */
+  readonly missing: readonly { readonly column: string; readonly title: string }[];
+}
+
+export class LinkCells {
+  readonly #engine: Engine;
+  readonly #bucket: string;
+  readonly #dryRun: boolean;
+  readonly #table: KeyedTable;
+  readonly #columns: readonly Column[];
+  readonly #rowsByKey: ReadonlyMap<unknown, KeyedRow>;
+  readonly #ids = new Map<string, Promise<string | null>>();
+  readonly #titles = new Map<string, Promise<string | undefined>>();
+
+  constructor(engine: Engine, table: KeyedTable, { bucket, dryRun }: { bucket: string; dryRun: boolean }) {
+    this.#engine = engine;
+    this.#bucket = bucket;
+    this.#dryRun = dryRun;
+    this.#table = table;
+    this.#columns = table.columns.filter(({ spec }) => spec?.kind === 'link');
+    this.#rowsByKey = new Map(this.#columns.length === 0 ? [] : table.rows.map((row) => [row.key, row]));
+  }
+
+  /** Groups the rows so that each comes after the rows that it links to. The last group has those in a cycle. */
+  batches(): readonly (readonly KeyedRow[])[] {
+    const inner = this.#columns.filter(({ spec }) => spec?.folder === this.#bucket);
+    if (inner.length === 0) return [this.#table.rows];
+    const waiting = new Map<KeyedRow, number>();
+    const linkedBy = new Map(this.#table.rows.map((row): [KeyedRow, KeyedRow[]] => [row, []]));
+    for (const row of this.#table.rows) {
+      const targets = inner.flatMap(({ index }) => this.#rowsByKey.get(keyIn(row.cells[index])) ?? []);
+      for (const target of targets) linkedBy.get(target)?.push(row);
+      waiting.set(row, targets.length);
+    }
+    const batches: KeyedRow[][] = [];
+    for (let batch = this.#table.rows.filter((row) => waiting.get(row) === 0); batch.length > 0;) {
+      batches.push(batch);
+      for (const row of batch) waiting.delete(row);
+      batch = batch
+        .flatMap((row) => linkedBy.get(row) ?? [])
+        .filter((row) => waiting.set(row, (waiting.get(row) ?? 0) - 1).get(row) === 0);
+    }
+    return [...batches, [...waiting.keys()]];
+  }
+
+  /**
+   * A title that names no record stays text, but never replaces a link: the record may have been renamed since the file
+   * was saved.
+   * @param before The JSON of the row's record.
+   */
+  async resolve(cells: readonly Cell[], before: string | undefined): Promise<LinkedCells> {
+    if (this.#columns.length === 0) return { cells, missing: [] };
+    const linked = { cells: [...cells], missing: [] as LinkedCells['missing'][number][] };
+    const parts = recordIn(before ?? '')?.parts;
+    for (const { index, name, field, spec } of this.#columns) {
+      const title = cellToText(cells[index]);
+      const node = parts?.find((part) => part.name === field)?.value;
+      const stored = node?.kind === 'string' ? node.text : '';
+      if (isEmpty(title) || isRecordId(title)) continue;
+      const link = isRecordId(stored) ? stored : undefined;
+      const isSame = link !== undefined && (await this.#titleOf(link)) === title;
+      const id = isSame ? link : await this.#idOf(spec?.folder, keyIn(title));
+      if (id === null && stored !== title) linked.missing.push({ column: name, title });
+      linked.cells[index] = id ?? link ?? title;
+    }
+    return linked;
+  }
+
+  #titleOf(id: string): Promise<string | undefined> {
+    const title = this.#titles.get(id) ?? resolveIds(this.#engine, [id]).then(([name]) => name?.key);
+    this.#titles.set(id, title);
+    return title;
+  }
+
+  async #idOf(bucket: string | undefined, key: string | undefined): Promise<string | null> {
+    if (bucket === undefined || key === undefined) return null;
+    const slot = `${bucket}\0${key}`;
+    const id = this.#ids.get(slot) ?? this.#lookUp({ bucket, key });
+    this.#ids.set(slot, id);
+    return id;
+  }
+
+  /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */
+  async #lookUp({ bucket, key }: KeyName): Promise<string | null> {
+    if (!this.#dryRun) return (await recordIds(this.#engine, bucket, [key]))[0] ?? null;
+    const { siblings } = await new BulkAccess(this.#engine, true).read({ bucket, key });
+    const exists = siblings.some(({ value }) => value !== undefined);
+    return exists || (bucket === this.#bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;
+  }
+}
+
+function keyIn(cell: Cell | undefined): string | undefined {
+  try {
+    return toKey(cellToText(cell).trim());
+  } catch {
+    return undefined;
+  }
+}
