@@ -100,7 +100,8 @@ test('VW-1 a saved view reaches a teammate, and can be changed, reset and delete
 test('VW-6 a grouped grid has headings with sums, and the keyboard skips them', TIMEOUT, async () => {
   const opened = await openTools();
   const { page } = opened;
-  await page.getByTestId('view-options').click();
+  await runCommand(page, 'Group rows');
+  await page.getByTestId('view-options-card').locator(':focus').waitFor();
   await page.getByTestId('group-by').selectOption({ label: 'Status' });
   await page.getByTestId('view-options-card').getByLabel('Minimum').uncheck();
   await screenshotThemes(page, 'view-options');

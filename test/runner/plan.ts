@@ -142,6 +142,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/table.test.ts',
       'test/e2e/transfer.test.ts',
       'test/e2e/trust.test.ts',
+      'test/e2e/views.test.ts',
       'test/e2e/writing.test.ts',
     ],
   },

@@ -75,7 +75,7 @@
   $effect.pre(() => {
     if (!table.loading) hasLoaded = table.error === null && table.schema.isLoaded;
   });
-  $effect(() => app.actions.offer(viewActions(table, views)));
+  $effect(() => app.actions.offer(viewActions(views)));
 
   function focusRecords(): void {
     (scroller ?? section?.querySelector<HTMLElement>('[data-card]'))?.focus();

@@ -109,7 +109,7 @@
 {/if}
 {#if table.columnFilters.size > 0 || (views.isChanged && !hasTabs)}
   <div class="bar">
-    {#if table.columnFilters.size > 0}<FilterChips {table} />{/if}
+    {#if table.columnFilters.size > 0}<FilterChips {table} />{:else}<span class="unsaved">{t('unsaved')}</span>{/if}
     {#if !hasTabs}{@render saveButtons()}{/if}
   </div>
 {/if}
@@ -184,7 +184,13 @@
   nav :global(svg) {
     flex: none;
   }
+  .unsaved {
+    padding-left: var(--space-1);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
   .changed {
+    margin-right: var(--space-2);
     display: flex;
     align-items: center;
     gap: var(--space-2);

@@ -18,7 +18,6 @@
   let { table, views }: Props = $props();
 
   const uid = $props.id();
-  let isOpen = $state(false);
   const columns = $derived(
     table.allColumns.filter(({ name }) => name !== NAME_COLUMN && name !== views.byColumn?.name),
   );
@@ -36,11 +35,11 @@
   }
 
   function saveAs(): void {
-    [isOpen, views.naming] = [false, 'new'];
+    [views.areOptionsOpen, views.naming] = [false, 'new'];
   }
 </script>
 
-<Popover.Root bind:open={isOpen}>
+<Popover.Root bind:open={() => views.areOptionsOpen, (isOpen) => (views.areOptionsOpen = isOpen)}>
   <Popover.Trigger class="menu-trigger" aria-label={t('options')} title={t('options')} data-testid="view-options">
     <SlidersHorizontal size={16} aria-hidden="true" />
   </Popover.Trigger>

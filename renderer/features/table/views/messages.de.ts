@@ -24,8 +24,7 @@ export default {
 
     groupBy: 'Gruppieren nach',
     noGroups: 'Keine Gruppen',
-    groupByColumn: 'Nach { $column } gruppieren',
-    ungroup: 'Gruppierung aufheben',
+    optionsCommand: 'Zeilen gruppieren oder Spalten wählen…',
     sum: 'Summe: { $sum }',
     number: '{ $count }',
     records: `{ $count ->
@@ -33,6 +32,7 @@ export default {
    *[other] { $count } Einträge
   }`,
 
+    unsaved: 'Nicht gespeicherte Ansicht',
     changed: 'Geändert',
     save: 'Speichern',
     reset: 'Zurücksetzen',

@@ -22,8 +22,7 @@ export const t = translator('tableViews', {
 
   groupBy: 'Group by',
   noGroups: 'No groups',
-  groupByColumn: 'Group by { $column }',
-  ungroup: 'Remove the grouping',
+  optionsCommand: 'Group rows or choose columns…',
   sum: 'Sum: { $sum }',
   number: '{ $count }',
   records: `{ $count ->
@@ -31,6 +30,7 @@ export const t = translator('tableViews', {
    *[other] { $count } records
   }`,
 
+  unsaved: 'Unsaved view',
   changed: 'Changed',
   save: 'Save',
   reset: 'Reset',

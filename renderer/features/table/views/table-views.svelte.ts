@@ -39,6 +39,7 @@ export class TableViews {
   #applied: { readonly name: string; readonly arrangement: Arrangement } | null = null;
   /** The open dialog that asks for a view's name. */
   naming = $state<'new' | 'rename' | null>(null);
+  areOptionsOpen = $state(false);
 
   readonly all = $derived.by(() => this.#table.schema.views);
   readonly open = $derived(this.all.find(({ id }) => id === this.#openId));

@@ -1,13 +1,11 @@
 /** The palette's commands for views. */
 import { visible } from '../../../../main/shared/visible.ts';
 import type { Action } from '../../../context/actions.svelte.ts';
-import type { RecordTable } from '../record-table.svelte.ts';
-import { NAME_COLUMN } from '../rows.ts';
 import { LAYOUTS } from './layouts.ts';
 import { t } from './messages.ts';
 import type { TableViews } from './table-views.svelte.ts';
 
-export function viewActions(table: RecordTable, views: TableViews): readonly Action[] {
+export function viewActions(views: TableViews): readonly Action[] {
   const action = (id: string, label: string, can: () => boolean, run: () => unknown): Action => ({
     id: `view:${id}`,
     label,
@@ -22,13 +20,6 @@ export function viewActions(table: RecordTable, views: TableViews): readonly Act
       t('openView', { name }),
       () => (views.open?.id ?? null) !== id,
       () => views.show(id),
-    );
-  const groupAction = (field: string | null, label: string): Action =>
-    action(
-      field === null ? 'ungroup' : `group:${field}`,
-      label,
-      () => views.layout === 'table' && table.groupBy !== field,
-      () => (table.groupBy = field),
     );
   return [
     showAction(null, t('all')),
@@ -62,9 +53,11 @@ export function viewActions(table: RecordTable, views: TableViews): readonly Act
     action('rename', t('renameView'), isOpen, () => (views.naming = 'rename')),
     action('duplicate', t('duplicateView'), isOpen, () => views.duplicate()),
     action('delete', t('deleteView'), isOpen, () => views.remove()),
-    groupAction(null, t('ungroup')),
-    ...table.columns
-      .filter(({ name }) => name !== NAME_COLUMN)
-      .map(({ name, label }) => groupAction(name, t('groupByColumn', { column: visible(label) }))),
+    action(
+      'options',
+      t('optionsCommand'),
+      () => true,
+      () => (views.areOptionsOpen = true),
+    ),
   ];
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The shown records on the days of a date column: a month grid, or an agenda where seven days do not fit. */
   import { ChevronLeft, ChevronRight, X } from '@lucide/svelte';
-  import { tick, untrack } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
@@ -51,6 +51,8 @@
   let panel = $state<HTMLElement>();
   let opener: Element | null = null;
   let widthPx = $state(window.innerWidth);
+  let scroller = $state<HTMLElement>();
+  const isAgenda = $derived(widthPx < GRID_MIN_PX);
   const days = $derived(rowsByDay(column, table.shown));
   const monthDays = $derived([...days.keys()].filter((day) => monthOf(day) === month).toSorted());
   const undated = $derived(days.get(NO_DATE)?.length ?? 0);
@@ -59,6 +61,8 @@
   const dayLabel = (day: string): string => (day === NO_DATE ? t('noDate') : formatDay(day, { dateStyle: 'full' }));
 
   function move(row: TableRow, day: string): boolean {
+    // The last week of the year 9999 has days that are no valid values.
+    if (dayOf(day) !== day) return false;
     const before = column.valueOf(row);
     const value = day === NO_DATE ? undefined : withDay(before, day);
     return day !== dayOf(before) && moves.move(row, column, { label: dayLabel(day), value });
@@ -78,6 +82,16 @@
     panel?.querySelector('a')?.focus();
   }
 
+  /** Scrolls the agenda to today, or to the next day that has records. */
+  async function showToday(): Promise<void> {
+    month = monthOf(today);
+    await tick();
+    const next = monthDays.findIndex((day) => day >= today);
+    if (isAgenda) scroller?.children[next]?.scrollIntoView({ block: 'start' });
+  }
+
+  onMount(() => void showToday());
+
   function closePanel(): void {
     listed = null;
     if (opener instanceof HTMLElement) opener.focus();
@@ -88,7 +102,7 @@
     return app.actions.offer([
       { id: 'view:previous-month', label: t('previousMonth'), detail, run: () => (month = addMonths(month, -1)) },
       { id: 'view:next-month', label: t('nextMonth'), detail, run: () => (month = addMonths(month, 1)) },
-      { id: 'view:today', label: t('today'), detail, run: () => (month = monthOf(today)) },
+      { id: 'view:today', label: t('today'), detail, run: () => void showToday() },
     ]);
   });
 </script>
@@ -115,24 +129,24 @@
   onStep={step}
 >
   {#snippet children(overPlace)}
-    {@const isAgenda = widthPx < GRID_MIN_PX}
-    <div class="toolbar" bind:clientWidth={widthPx}>
+    <div class={['toolbar', { narrow: isAgenda }]} bind:clientWidth={widthPx}>
       <h3 aria-live="polite" data-testid="calendar-month">{monthLabel(month)}</h3>
-      {#if undated > 0}
-        <Button
-          variant="ghost"
-          aria-expanded={listed === NO_DATE}
-          data-testid="calendar-undated"
-          onclick={() => (listed === NO_DATE ? closePanel() : void list(NO_DATE))}
-        >
-          {t('noDate')} <span class="count">{t('number', { count: undated })}</span>
-        </Button>
+      {#if undated > 0}<div class="undated">
+          <Button
+            variant="ghost"
+            aria-expanded={listed === NO_DATE}
+            data-testid="calendar-undated"
+            onclick={() => (listed === NO_DATE ? closePanel() : void list(NO_DATE))}
+          >
+            {t('noDate')} <span class="count">{t('number', { count: undated })}</span>
+          </Button>
+        </div>
       {/if}
       <div class="months">
         <IconButton label={t('previousMonth')} onclick={() => (month = addMonths(month, -1))}>
           <ChevronLeft />
         </IconButton>
-        <Button onclick={() => (month = monthOf(today))}>{t('today')}</Button>
+        <Button onclick={() => void showToday()}>{t('today')}</Button>
         <IconButton label={t('nextMonth')} onclick={() => (month = addMonths(month, 1))}><ChevronRight /></IconButton>
       </div>
     </div>
@@ -147,7 +161,7 @@
       </div>
     {/if}
     <div class={['body', { narrow: isAgenda }]}>
-      <div class="days" data-drag-scrolls>
+      <div bind:this={scroller} class="days" data-drag-scrolls>
         {#if isAgenda}
           {#each monthDays as day (day)}
             <div class="day" data-place={day} data-drop={overPlace === day ? '' : undefined} data-testid="agenda-day">
@@ -172,7 +186,7 @@
           onkeydown={(event) => event.key === 'Escape' && closePanel()}
         >
           <div class="heading">
-            <h4>{dayLabel(listed)}</h4>
+            <h4>{listed === NO_DATE ? t('noDate') : formatDay(listed, { dateStyle: 'long' })}</h4>
             <IconButton label={t('close')} onclick={closePanel}><X /></IconButton>
           </div>
           {#key listed}{@render cards(listed)}{/key}
@@ -196,11 +210,15 @@
     flex-wrap: wrap;
     padding: var(--space-2) var(--space-3) var(--space-2) var(--space-4);
   }
-  .months {
-    margin-left: auto;
+  .undated {
+    margin-right: var(--space-2);
+  }
+  .narrow .undated {
+    order: 1;
+    margin-left: calc(-1 * var(--space-3));
   }
   h3 {
-    margin-right: var(--space-2);
+    margin-right: auto;
     font-size: var(--size-l);
   }
   .count {
@@ -245,7 +263,7 @@
     border-left: 1px solid var(--line);
     background: var(--bg-sunken);
   }
-  .narrow {
+  .body.narrow {
     flex-direction: column;
   }
   .narrow .panel {

@@ -19,7 +19,7 @@
     /** The key of a card that is rendered even if it lies beyond the limit. */
     keptKey: string | null;
     /** Renders at most this many one-line cards, and no button for more. */
-    compactMax?: number;
+    compactMax?: number | undefined;
   }
   let { bucket, label, rows, columns = [], openKey, keptKey, compactMax }: Props = $props();
 

@@ -11,9 +11,9 @@ const MONDAY = 1;
 /** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
 const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
 
-const dayAt = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+const dayAt = (ms: number): string => new Date(ms).toISOString().replace(/T.*/, '');
 
-export const monthOf = (day: string): string => day.slice(0, 7);
+export const monthOf = (day: string): string => day.slice(0, -3);
 
 export function addDays(day: string, count: number): string {
   return dayAt(Date.parse(day) + count * DAY_MS);

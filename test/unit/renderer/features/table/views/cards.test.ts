@@ -37,6 +37,7 @@ test('VW-10 a month consists of whole weeks that begin on the locale’s first w
   assert.deepEqual(corners('2027-02', 'de-DE'), ['2027-02-01', '2027-02-28']);
   assert.deepEqual(corners('2027-02', 'en-US'), ['2027-01-31', '2027-03-06']);
   assert.deepEqual(corners('2027-05', 'de-DE'), ['2027-04-26', '2027-06-06']);
+  assert.equal(new Set(weeksOf('9999-12', 1).flat()).size, 35);
   assert.deepEqual([addMonths('2027-01', -1), addDays('2028-02-28', 2)], ['2026-12', '2028-03-01']);
 });
 
