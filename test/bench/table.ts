@@ -1,12 +1,13 @@
 /**
- * `npm run bench:table [ROWS]`: imports a 20,000-row spreadsheet and uses it as a table, in Chromium with a real
- * member.
+ * `npm run bench:table [ROWS]`: imports a 20,000-row spreadsheet, declares its columns and three formulas, and uses it
+ * as a table, in Chromium with a real member.
  *
  * Targets: first rows in 300 ms, filtering in 100 ms, 16.7 ms per scroll frame, and no frame over 200 ms during preview
  * and import.
  */
 import { rm } from 'node:fs/promises';
 import { chromium, type Page } from 'playwright-core';
+import type { ColumnSpec } from '../../main/contract/index.ts';
 import { build } from '../../main/scripts/build.ts';
 import { startMember, temporaryDir } from '../cluster/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
@@ -20,6 +21,18 @@ const WHEEL_PX = 120;
 const MADE_MS_MAX = 280_000;
 const ROOMS = ['A1', 'B12', 'C3', 'D207'];
 const THINGS = ['Microscope', 'Centrifuge', 'Scale', 'Oven', 'Pump', 'Shaker', 'Freezer', 'Laptop'];
+/** The formulas come early, so that they are on the screen while it scrolls. */
+const COLUMNS: readonly ColumnSpec[] = [
+  { field: 'Item', label: 'Item', kind: 'text' },
+  { field: 'Value', label: 'Value', kind: 'formula', decimals: 2, formula: 'ROUND(Price * Stock * 1.19, 2)' },
+  { field: 'Warranty', label: 'Warranty', kind: 'formula', formula: 'EDATE([Next service], 24)' },
+  { field: 'State', label: 'State', kind: 'formula', formula: 'IF([Next service] < TODAY(), "Overdue in " & Room, IF(Value < 500, "Reorder", "Fine"))' },
+  { field: 'Room', label: 'Room', kind: 'choice', choices: ROOMS },
+  { field: 'Next service', label: 'Next service', kind: 'date' },
+  { field: 'Price', label: 'Price', kind: 'money', currency: 'EUR' },
+  { field: 'Stock', label: 'Stock', kind: 'count' },
+  { field: 'Place', label: 'Place', kind: 'text' },
+];
 
 const dir = await temporaryDir();
 await build();
@@ -31,8 +44,10 @@ try {
   await page.goto(`${member.url}/?token=${member.token}`);
   await page.getByTestId('nav-keys').waitFor();
   await importing(page);
-  console.log(`${ROWS.toLocaleString('en')} records as a table`);
+  await declareColumns();
+  console.log(`${ROWS.toLocaleString('en')} records as a table with three formulas`);
   await opening(page);
+  await filteringFormulas(page);
   await filtering(page);
   await scrolling(page);
 } finally {
@@ -50,10 +65,11 @@ function sheet(): string {
       ROOMS[(at * 3) % ROOMS.length],
       day,
       ((at * 37) % 90_000) / 100,
+      at % 17,
       `Shelf ${at % 40}`,
     ].join(',');
   });
-  return ['Number,Item,Room,Next service,Price,Place', ...rows].join('\n');
+  return ['Number,Item,Room,Next service,Price,Stock,Place', ...rows].join('\n');
 }
 
 /** Measures the import and its longest frames, which a user who keeps working would notice. */
@@ -81,7 +97,15 @@ async function importing(page: Page): Promise<void> {
   tell('a frame meanwhile', frames);
 }
 
-/** Time from opening a folder until its first rows are shown, and until all are loaded. */
+async function declareColumns(): Promise<void> {
+  const answer = await member.ask('PUT', '/v1/buckets/Inventory/columns', {
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ columns: COLUMNS }),
+  });
+  if (answer.status !== 200) throw new Error(answer.text);
+}
+
+/** Time from opening a folder until its first rows are shown with their formulas' results, and until all are loaded. */
 async function opening(page: Page): Promise<void> {
   const [first, all]: [number[], number[]] = [[], []];
   for (let run = 0; run < OPENINGS; run += 1) {
@@ -95,14 +119,33 @@ async function opening(page: Page): Promise<void> {
   tell('all rows', all);
 }
 
+/** Runs first after the table has opened, when most rows have not been displayed or filtered yet. */
+async function filteringFormulas(page: Page): Promise<void> {
+  const [cards, times]: [number[], number[]] = [[], []];
+  for (const column of ['Value', 'State']) {
+    cards.push(await page.evaluate(timeClick, `[data-testid=column-filter][data-column=${column}]`));
+    if (column === 'Value')
+      for (const from of ['1', '10', '100', '1000', '5000'])
+        times.push(await page.evaluate(timeInput, { testid: 'filter-from', text: from }));
+    else
+      for (const value of ['Reorder', 'Fine', 'Overdue in A1'])
+        times.push(await page.evaluate(timeClick, `[data-testid=filter-value][data-value="${value}"]`));
+    await page.getByTestId('filter-clear').click();
+    await page.keyboard.press('Escape');
+    await page.getByTestId('column-filter-card').waitFor({ state: 'detached' });
+  }
+  tell('the filter of a formula column opened', cards);
+  tell('a filter on a formula column', times);
+}
+
 async function filtering(page: Page): Promise<void> {
   const times: number[] = [];
-  for (const words of ['micro', 'b12', 'micro b12', 'shelf 7', '2025-06', 'pump d207', 'inv-00017', 'o'])
-    times.push(await page.evaluate(timeFilter, words));
+  for (const words of ['micro', 'b12', 'micro b12', 'shelf 7', '2025-06', 'pump d207', 'inv-00017', 'reorder', 'o'])
+    times.push(await page.evaluate(timeInput, { testid: 'table-filter', text: words }));
   tell('a filter, from the keystroke to its rows', times);
   await page.getByTestId('table-filter').fill('');
   const sorts: number[] = [];
-  for (const column of ['Price', 'Item', 'Next service', 'Room']) sorts.push(await page.evaluate(timeSort, column));
+  for (const column of ['Price', 'Item', 'Next service', 'Room', 'Value', 'State']) sorts.push(await page.evaluate(timeClick, `[data-testid=column][data-name="${column}"] button`));
   tell('a column sorted', sorts);
 }
 
@@ -156,25 +199,25 @@ async function timeOpening(rows: number): Promise<{ readonly first: number; read
   };
   const began = performance.now();
   window.location.hash = '#/keys/Inventory';
-  const first = await until(() => document.querySelector('[data-testid=record]') !== null);
+  const first = await until(() => /Overdue|Reorder|Fine/.test(document.querySelector('[data-testid=record]')?.textContent ?? ''));
   const all = await until(
     () => Number(document.querySelector('[data-testid=table-grid]')?.getAttribute('aria-rowcount')) > rows,
   );
   return { first, all };
 }
 
-async function timeFilter(words: string): Promise<number> {
-  const field = document.querySelector('[data-testid=table-filter]') as HTMLInputElement;
+async function timeInput({ testid, text }: { readonly testid: string; readonly text: string }): Promise<number> {
+  const field = document.querySelector(`[data-testid=${testid}]`) as HTMLInputElement;
   const began = performance.now();
-  field.value = words;
+  field.value = text;
   field.dispatchEvent(new InputEvent('input', { bubbles: true }));
   // The first frame renders the result; the second starts once that is done.
   for (let frames = 0; frames < 2; frames += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
   return performance.now() - began;
 }
 
-async function timeSort(column: string): Promise<number> {
-  const button = document.querySelector(`[data-testid=column][data-name="${column}"] button`) as HTMLElement;
+async function timeClick(selector: string): Promise<number> {
+  const button = document.querySelector(selector) as HTMLElement;
   const began = performance.now();
   button.click();
   for (let frames = 0; frames < 2; frames += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
