@@ -26,7 +26,12 @@ const COLUMNS: readonly ColumnSpec[] = [
   { field: 'Item', label: 'Item', kind: 'text' },
   { field: 'Value', label: 'Value', kind: 'formula', decimals: 2, formula: 'ROUND(Price * Stock * 1.19, 2)' },
   { field: 'Warranty', label: 'Warranty', kind: 'formula', formula: 'EDATE([Next service], 24)' },
-  { field: 'State', label: 'State', kind: 'formula', formula: 'IF([Next service] < TODAY(), "Overdue in " & Room, IF(Value < 500, "Reorder", "Fine"))' },
+  {
+    field: 'State',
+    label: 'State',
+    kind: 'formula',
+    formula: 'IF([Next service] < TODAY(), "Overdue in " & Room, IF(Value < 500, "Reorder", "Fine"))',
+  },
   { field: 'Room', label: 'Room', kind: 'choice', choices: ROOMS },
   { field: 'Next service', label: 'Next service', kind: 'date' },
   { field: 'Price', label: 'Price', kind: 'money', currency: 'EUR' },
@@ -145,7 +150,8 @@ async function filtering(page: Page): Promise<void> {
   tell('a filter, from the keystroke to its rows', times);
   await page.getByTestId('table-filter').fill('');
   const sorts: number[] = [];
-  for (const column of ['Price', 'Item', 'Next service', 'Room', 'Value', 'State']) sorts.push(await page.evaluate(timeClick, `[data-testid=column][data-name="${column}"] button`));
+  for (const column of ['Price', 'Item', 'Next service', 'Room', 'Value', 'State'])
+    sorts.push(await page.evaluate(timeClick, `[data-testid=column][data-name="${column}"] button`));
   tell('a column sorted', sorts);
 }
 
@@ -199,7 +205,9 @@ async function timeOpening(rows: number): Promise<{ readonly first: number; read
   };
   const began = performance.now();
   window.location.hash = '#/keys/Inventory';
-  const first = await until(() => /Overdue|Reorder|Fine/.test(document.querySelector('[data-testid=record]')?.textContent ?? ''));
+  const first = await until(() =>
+    /Overdue|Reorder|Fine/.test(document.querySelector('[data-testid=record]')?.textContent ?? ''),
+  );
   const all = await until(
     () => Number(document.querySelector('[data-testid=table-grid]')?.getAttribute('aria-rowcount')) > rows,
   );

@@ -58,7 +58,9 @@ test('FO-14 a formula is written with the keyboard, previewed, and stored with f
   await page.getByTestId('record').filter({ hasText: 'Bolt' }).getByText('60.01').waitFor();
   await page.getByTestId('record').filter({ hasText: 'Nut' }).getByText('#VALUE!').waitFor();
   await soon(async () => {
-    const { columns } = JSON.parse((await stage.member().ask('GET', '/v1/buckets/parts/columns')).text) as { columns: ColumnSpec[] };
+    const { columns } = JSON.parse((await stage.member().ask('GET', '/v1/buckets/parts/columns')).text) as {
+      columns: ColumnSpec[];
+    };
     assert.equal(columns.at(-1)?.formula, 'ROUND([price] * [stock]; 1) + 0.01');
   });
   await close(opened);

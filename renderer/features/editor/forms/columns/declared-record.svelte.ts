@@ -24,7 +24,7 @@ export class DeclaredRecord {
     const day = this.#day;
     return this.#compile?.(this.schema.columns, {
       columnsOf: (bucket) => this.links.columnsOf(bucket),
-      linked: (id) => this.links.get(id) ?? undefined,
+      linked: (id) => this.links.get(id),
       today: () => day,
     });
   });
