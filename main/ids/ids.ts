@@ -54,16 +54,17 @@ export async function updateIdsAt(engine: IdEngine, names: readonly KeyName[]): 
 
 /** Finds the record, and updates its entry if that is out of date. */
 export async function updateId(registry: Registry, id: string): Promise<FoundRecord> {
-  const { sighting, token } = await registry.read(id);
+  const sighting = await registry.read(id);
   if (sighting === undefined) return UNKNOWN;
   const { record, update } = await locate(registry.ports, sighting);
-  if (update !== undefined) await registry.write(id, update, token);
+  // Concurrent writes of a key's list may have lost the id.
+  await (update === undefined ? registry.list(id, sighting) : registry.write(id, update));
   return record;
 }
 
 async function find(registry: Registry, text: string): Promise<FoundRecord> {
   const id = parseRecordId(text);
-  const sighting = id === undefined || !registry.exists ? undefined : (await registry.read(id)).sighting;
+  const sighting = id === undefined || !registry.exists ? undefined : await registry.read(id);
   return sighting === undefined ? UNKNOWN : (await locate(registry.ports, sighting)).record;
 }
 
@@ -78,6 +79,6 @@ async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
   }
   const id = spellRecordId(randomBytes(RANDOM_LETTERS));
   await registry.create();
-  await registry.write(id, sightingOf(name, read, live), '');
+  await registry.write(id, sightingOf(name, read, live));
   return id;
 }

@@ -2,7 +2,7 @@
  * The registry of permanent ids, in a last-writer-wins bucket. docs/design/ids.md explains the design.
  *
  *     id/ID           {version: 1, bucket, key, context, dot, isReplaced?}: where the record was last seen
- *     at/HASH/ID      empty: the record has been at the key with this hash
+ *     at/HASH         the ids at the key with this hash, separated by spaces
  */
 import * as v from 'valibot';
 import { contextOfToken, DEFAULT_SETTINGS, IDS_BUCKET, parseDot } from '../../p2p/index.ts';
@@ -13,6 +13,8 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { execute } from '../engine/outcomes.ts';
 import { logOf } from '../moves/marks.ts';
 import { type MovePorts, storedContext, withContexts } from '../moves/move-log.ts';
+import { isRecordId } from '../shared/record-id.ts';
+import { isSameKey } from '../shared/same-key.ts';
 
 export type IdEngine = Pick<Engine, 'execute' | 'bucketSettings'>;
 
@@ -37,6 +39,8 @@ export const REGISTRY_SETTINGS: BucketSettings = {
 };
 
 const FORMAT = 1;
+const ENTRY = 'id/';
+const LIST = 'at/';
 const PAGE = 1_000;
 const stored = v.pipe(
   v.string(),
@@ -58,10 +62,11 @@ export class Registry {
   /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
   readonly ports: MovePorts;
   readonly #engine: IdEngine;
+  readonly #access: BulkAccess;
 
   constructor(engine: IdEngine) {
     this.#engine = engine;
-    const access = new BulkAccess(engine, true);
+    const access = (this.#access = new BulkAccess(engine, true));
     this.ports = {
       keys: {
         async read({ bucket, key }) {
@@ -88,46 +93,54 @@ export class Registry {
     await execute(this.#engine, command, 'bucket-imported');
   }
 
-  /** `sighting` is `undefined` if the id is unknown, or its entry has a later format. */
-  async read(id: string): Promise<{ readonly sighting: Sighting | undefined; readonly token: string }> {
-    const { siblings, context } = await this.ports.keys.read({ bucket: IDS_BUCKET, key: `id/${id}` });
-    const parsed = v.safeParse(stored, Buffer.from(siblings[0]?.value ?? []).toString());
-    return { sighting: parsed.success ? parsed.output : undefined, token: context };
+  /** Returns `undefined` if the id is unknown, or its entry has a later format. */
+  async read(id: string): Promise<Sighting | undefined> {
+    const parsed = v.safeParse(stored, await this.#text(ENTRY + id));
+    return parsed.success ? parsed.output : undefined;
   }
 
-  /** The pointer is written first, so that a move never overlooks an entry. */
-  async write(id: string, sighting: Sighting, token: string): Promise<void> {
-    const { keys } = this.ports;
-    const pointer = { bucket: IDS_BUCKET, key: `at/${logOf(sighting)}/${id}` };
-    await keys.write({ ...pointer, value: new Uint8Array(), contentType: 'text/plain' });
-    const value = Buffer.from(JSON.stringify({ version: FORMAT, ...sighting }, withContexts));
-    await keys.write({ bucket: IDS_BUCKET, key: `id/${id}`, value, contentType: 'application/json', context: token });
+  /** The key's list is written first, so that a move does not overlook the entry. */
+  async write(id: string, sighting: Sighting): Promise<void> {
+    await this.list(id, sighting);
+    await this.#put(ENTRY + id, JSON.stringify({ version: FORMAT, ...sighting }, withContexts), 'application/json');
   }
 
-  /** The ids of the records that have ever been at a key, in order. */
+  /** The ids whose entries may name this key, in order. */
   async idsAt(name: KeyName): Promise<readonly string[]> {
-    const ids: string[] = [];
-    for await (const id of this.#idsIn(`at/${logOf(name)}/`)) ids.push(id);
-    return ids;
+    return this.exists ? (await this.#text(LIST + logOf(name))).split(' ').filter(isRecordId) : [];
   }
 
-  all(): AsyncGenerator<string, void> {
-    return this.#idsIn('id/');
+  /** Adds an id to a key's list if it is missing, and then drops the ids of records that have left the key. */
+  async list(id: string, name: KeyName): Promise<void> {
+    const listed = await this.idsAt(name);
+    if (listed.includes(id)) return;
+    const ids = [id];
+    for (const other of listed) if (isSameKey((await this.read(other)) ?? name, name)) ids.push(other);
+    await this.#put(LIST + logOf(name), ids.sort().join(' '), 'text/plain');
   }
 
-  async *#idsIn(prefix: string): AsyncGenerator<string, void> {
+  async *all(): AsyncGenerator<string, void> {
     if (!this.exists) return;
-    const list = { kind: 'list', bucket: IDS_BUCKET, prefix, limit: PAGE, isHere: true } as const;
+    const list = { kind: 'list', bucket: IDS_BUCKET, prefix: ENTRY, limit: PAGE, isHere: true } as const;
     let after: string | undefined;
     do {
       const page = await execute(this.#engine, { ...list, ...(after !== undefined && { after }) }, 'listed');
-      yield* page.entries.map(({ key }) => idIn(key));
+      yield* page.entries.flatMap(({ key }) => idOfEntry(key) ?? []);
       after = page.next;
     } while (after !== undefined);
   }
+
+  async #text(key: string): Promise<string> {
+    const get = { bucket: IDS_BUCKET, key, isHere: true };
+    return Buffer.from((await this.#access.read(get)).siblings[0]?.value ?? []).toString();
+  }
+
+  async #put(key: string, text: string, contentType: string): Promise<void> {
+    await this.#access.write({ bucket: IDS_BUCKET, key, value: Buffer.from(text), contentType });
+  }
 }
 
-/** The id that a key of the registry is about. */
-export function idIn(key: string): string {
-  return key.slice(key.lastIndexOf('/') + 1);
+/** Returns `undefined` for the other keys of the registry. */
+export function idOfEntry(key: string): string | undefined {
+  return key.startsWith(ENTRY) ? key.slice(ENTRY.length) : undefined;
 }

@@ -6,7 +6,7 @@ import { IDS_BUCKET, MOVES_BUCKET } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { readMoves } from '../moves/move-log.ts';
 import { updateId } from './ids.ts';
-import { type IdEngine, idIn, Registry } from './registry.ts';
+import { type IdEngine, idOfEntry, Registry } from './registry.ts';
 
 export interface UpdaterInit {
   readonly engine: IdEngine & Pick<Engine, 'onKeyChange' | 'onNotice' | 'ownersOf'>;
@@ -44,7 +44,10 @@ export class IdUpdater {
     const { engine } = init;
     this.#registry = new Registry(engine);
     this.#unsubscribes = [
-      engine.onKeyChange(IDS_BUCKET, (key) => this.#add(`id ${idIn(key)}`, () => [idIn(key)])),
+      engine.onKeyChange(IDS_BUCKET, (key) => {
+        const id = idOfEntry(key);
+        if (id !== undefined) this.#add(key, () => [id]);
+      }),
       engine.onKeyChange(MOVES_BUCKET, (log) => this.#add(`log ${log}`, (registry) => idsMovedIn(registry, log))),
       engine.onNotice((notice) => {
         if (!('by' in notice && 'context' in notice)) return;

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { FORMATS, layOut } from '../../renderer/features/labels/formats.ts';
 import { LAUNCHER } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
-import { assertUsable, close, goTo, runCommand } from './browser.ts';
+import { assertUsable, close, goTo, type OpenWindow, runCommand } from './browser.ts';
 import { printedPages } from './printed-codes.ts';
 import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
@@ -14,7 +14,7 @@ import { screenshotThemes } from './story.ts';
 const TITLES = ['Bench grinder', 'Cordless drill 18 V with two batteries, a charger and a case', 'Multimeter', 'Vice'];
 
 const stage = setStage(1, async () => {
-  const body = ['Item;Place', ...TITLES.map((title, at) => `${title};Shelf ${at + 1}`)].join('\n');
+  const body = ['Item;Place;Count', ...TITLES.map((title, at) => `${title};Shelf ${at + 1};1`)].join('\n');
   const headers = { 'content-type': 'text/csv' };
   const answer = await stage.member().ask('POST', '/v1/buckets/tools/import?key=Item', { headers, body });
   assert.equal(answer.status, 200, answer.text);
@@ -31,15 +31,21 @@ function ringleaf(...args: string[]): readonly [status: number | null, output: s
   return [status, stdout];
 }
 
+async function openTable(): Promise<OpenWindow> {
+  const opened = await stage.open('#/keys/tools');
+  await opened.page.getByTestId('show-table').click();
+  await opened.page.getByTestId('record').first().waitFor();
+  return opened;
+}
+
 /** Types without a pause, as a scanner does. */
 async function scan(page: Page, id: string): Promise<void> {
   await page.keyboard.type(`${id}\n`);
 }
 
 test('LB-16 each printed label has the code of its record, at its place on the paper', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/tools');
+  const opened = await openTable();
   const { page } = opened;
-  await page.getByTestId('record').nth(3).waitFor();
   await page.getByTestId('table-grid').focus();
   await page.keyboard.press('Control+a');
   await page.getByTestId('many-labels').click();
@@ -72,8 +78,9 @@ test('LB-16 each printed label has the code of its record, at its place on the p
 });
 
 test('LB-17 the open record and the palette offer labels too', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/tools/Vice');
+  const opened = await openTable();
   const { page } = opened;
+  await goTo(page, '#/keys/tools/Vice');
   await page.getByTestId('print-label').click();
   await page.getByTestId('labels-count').getByText('One label on one sheet').waitFor();
   const [printed, ...others] = await printedPages(page);
@@ -98,7 +105,7 @@ test('LB-18 a scanner opens the record from the palette and from both search fie
   const [grinder = '', meter = '', vice = ''] = await idsOf(['Bench grinder', 'Multimeter', 'Vice']);
   assert.equal(ringleaf('mv', 'tools', 'Multimeter', 'tools', 'Fluke')[0], 0);
   assert.equal(ringleaf('del', 'tools', 'Vice')[0], 0);
-  const opened = await stage.open('#/keys/tools');
+  const opened = await openTable();
   const { page } = opened;
   await page.getByTestId('table-filter').focus();
   await scan(page, meter.toLowerCase());

@@ -92,6 +92,14 @@ test('LB-6 two ids that are issued apart for one record both follow two moves th
   assert.equal(await ada.id(await find(one)), await ben.id(await find(one)));
 });
 
+test('LB-6 a later move updates both ids that were issued apart', async () => {
+  const { ada, ben, apart, find } = await startTeam();
+  const [one, other] = await apart(async () => [await ada.id('a'), await ben.id('a')] as const);
+  await ada.move('ac');
+  await ada.forgetMoves();
+  assert.deepEqual([await find(one), await find(other)], ['c', 'c']);
+});
+
 test('LB-7 an id follows the moves of an older release, also after writes without a context', async () => {
   const { team, ada, ben, find } = await startTeam({ settings: LWW });
   const id = await ben.id('a');
