@@ -38,8 +38,8 @@ const stage = setStage(2, async () => {
   for (const name of ['Acme Tools', 'Gebrüder Müller']) await write(name, '{}', 'suppliers');
 });
 
-async function configure(path: string, body: unknown): Promise<void> {
-  const answer = await answered(() => stage.member().ask('PUT', path, { headers, body: JSON.stringify(body) }));
+async function configure(path: string, body: unknown, method = 'PUT'): Promise<void> {
+  const answer = await answered(() => stage.member().ask(method, path, { headers, body: JSON.stringify(body) }));
   assert.equal(answer.status, 200, answer.text);
 }
 
@@ -217,6 +217,25 @@ test('FM-19 FM-20 two people each take one while one of them types in another fi
   await ben.page.getByTestId('movements').scrollIntoViewIfNeeded();
   await screenshotThemes(ben.page, 'column-form-movements');
   await Promise.all([close(anna), close(ben)]);
+});
+
+test('FM-17 FM-19 a dropped file moves with its record, and leaving saves a typed count', TIMEOUT, async () => {
+  await write('Spring', '{"stock": 1}');
+  const opened = await stage.open('#/keys/parts/Spring');
+  const { page } = opened;
+  const dataTransfer = await page.evaluateHandle(() => {
+    const data = new DataTransfer();
+    data.items.add(new File(['%PDF-1.4'], 'spring.pdf', { type: 'application/pdf' }));
+    return data;
+  });
+  await input(page, 'sheet').dispatchEvent('drop', { dataTransfer });
+  await input(page, 'sheet').getByText('spring').waitFor();
+  await input(page, 'stock').fill('120');
+  await goTo(page, '#/keys/suppliers');
+  await soon(async () => assert.deepEqual(JSON.parse(await stored('Spring')), { stock: 120, sheet: '[spring](spring.pdf)' }));
+  await configure('/v1/move', { from: { bucket: 'parts', key: 'Spring' }, to: { bucket: 'parts', key: 'old/Spring' } }, 'POST');
+  assert.equal(await stored('old/spring.pdf'), '%PDF-1.4');
+  await close(opened);
 });
 
 test('FM-22 FM-21 a short name is readable beside its conflict, and the merge view shows labels', TIMEOUT, async () => {
