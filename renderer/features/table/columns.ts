@@ -18,7 +18,7 @@ export interface ObservedColumn {
   readonly widthPx: number;
 }
 
-type Measured = Pick<Column, 'label' | 'textOf' | 'spec'>;
+type Measured = Pick<Column, 'name' | 'label' | 'textOf' | 'spec'>;
 
 export interface Column extends ObservedColumn {
   readonly label: string;
@@ -44,6 +44,8 @@ const PADDING_PX = 28;
 const HEAD_PX = 80;
 /** Room in a cell for buttons and chips. */
 const CONTROLS_PX: Partial<Record<ColumnSpec['kind'], number>> = { count: 56, choice: 16, choices: 32, person: 16 };
+/** The icon and padding of a conflict's mark beside a name. */
+const MARK_CHARACTERS = 4;
 /** The significant digits of a sum. */
 const SUM_DIGITS = 14;
 /** The number of rows sampled for a column's kind. */
@@ -89,8 +91,9 @@ export function widenedColumns(
 }
 
 /** The width at which no cell of these rows is cut off. */
-export function fittingWidth({ label, textOf, spec }: Measured, rows: readonly TableRow[]): number {
-  const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row))), 0);
+export function fittingWidth({ name, label, textOf, spec }: Measured, rows: readonly TableRow[]): number {
+  const mark = name === NAME_COLUMN ? charactersIn(t('conflict')) + MARK_CHARACTERS : 0;
+  const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row)) + (row.inConflict ? mark : 0)), 0);
   const headPx = (charactersIn(label) || t('name').length) * CHARACTER_PX + HEAD_PX;
   return clampWidth(Math.max(headPx, cells * CHARACTER_PX + PADDING_PX + (CONTROLS_PX[spec?.kind ?? 'text'] ?? 0)));
 }

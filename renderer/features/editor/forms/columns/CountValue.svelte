@@ -80,6 +80,9 @@
   }
 </script>
 
+<!-- Safari and Firefox send no blur event when navigating removes the focused input. -->
+<svelte:window onpopstate={takeStock} />
+
 <div class="count">
   <div class="stepper">
     <Button
