@@ -232,8 +232,14 @@ test('FM-17 FM-19 a dropped file moves with its record, and leaving saves a type
   await input(page, 'sheet').getByText('spring').waitFor();
   await input(page, 'stock').fill('120');
   await goTo(page, '#/keys/suppliers');
-  await soon(async () => assert.deepEqual(JSON.parse(await stored('Spring')), { stock: 120, sheet: '[spring](spring.pdf)' }));
-  await configure('/v1/move', { from: { bucket: 'parts', key: 'Spring' }, to: { bucket: 'parts', key: 'old/Spring' } }, 'POST');
+  await soon(async () =>
+    assert.deepEqual(JSON.parse(await stored('Spring')), { stock: 120, sheet: '[spring](spring.pdf)' }),
+  );
+  await configure(
+    '/v1/move',
+    { from: { bucket: 'parts', key: 'Spring' }, to: { bucket: 'parts', key: 'old/Spring' } },
+    'POST',
+  );
   assert.equal(await stored('old/spring.pdf'), '%PDF-1.4');
   await close(opened);
 });
@@ -258,6 +264,6 @@ test('FM-22 FM-21 a short name is readable beside its conflict, and the merge vi
   await soon(async () => assert.deepEqual(await overflow(), [0, 0, 0]));
   await screenshotThemes(page, 'short-name-conflict');
   await page.getByTestId('record-conflict').click();
-  await page.getByTestId('merge-row').getByText('Thread').waitFor();
+  await page.getByTestId('merge-row').getByText('Thread', { exact: true }).waitFor();
   await close(opened);
 });

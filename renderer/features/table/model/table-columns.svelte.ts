@@ -76,7 +76,8 @@ export class TableColumns {
   /** Adds columns for rows that changed. A declared column stays visible, even if its first value equals the name. */
   observeChanged(rows: readonly TableRow[]): void {
     const conflicts = rows.filter(({ inConflict }) => inConflict);
-    if (conflicts.length > 0) this.#observed = [...widenedColumns(this.#observed.slice(0, 1), conflicts), ...this.#observed.slice(1)];
+    if (conflicts.length > 0)
+      this.#observed = [...widenedColumns(this.#observed.slice(0, 1), conflicts), ...this.#observed.slice(1)];
     const observed = new Set(this.#observed.map(({ name }) => name));
     this.#observe(
       rows,
