@@ -9,6 +9,7 @@ import type { SchemaChange, TableSchema } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
+import { inKeyOrder } from '../engine/key-order.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import { decode, encode, join, withoutRemoved, type Registers } from './registers.ts';
@@ -70,7 +71,7 @@ export function updateSchema(
   update: (draft: SchemaDraft) => void,
   access: Access = {},
 ): Promise<TableSchema> {
-  return inTurn(engine, bucket, async () => {
+  return inKeyOrder(engine, { bucket: COLUMNS_BUCKET, key: bucket }, async () => {
     const stored = await read(engine, bucket, access);
     if (stored.hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');
@@ -99,7 +100,7 @@ export function keepJoined(engine: SchemaEngine & Pick<Engine, 'onConflict'>, lo
 
 /** Members that do this simultaneously make the same write. */
 function joinSiblings(engine: SchemaEngine, bucket: string): Promise<void> {
-  return inTurn(engine, bucket, async () => {
+  return inKeyOrder(engine, { bucket: COLUMNS_BUCKET, key: bucket }, async () => {
     const { registers, siblings, context, hasLaterFormat } = await read(engine, bucket, {});
     if (siblings.length < 2 || hasLaterFormat) return;
     const text = encode(registers);
@@ -152,18 +153,4 @@ async function write(
   };
   if (withQuorum) await new BulkAccess(engine, true).write(put);
   else expect(await executeWithRetry(engine, { kind: 'put', ...put, w: 'any' }), 'written');
-}
-
-const queues = new WeakMap<SchemaEngine, Map<string, Promise<unknown>>>();
-
-/** Runs the updates of one schema in sequence, so that each sees the previous one. */
-function inTurn<T>(engine: SchemaEngine, bucket: string, run: () => Promise<T>): Promise<T> {
-  const last = queues.get(engine) ?? new Map<string, Promise<unknown>>();
-  queues.set(engine, last);
-  const result = (last.get(bucket) ?? Promise.resolve()).then(run);
-  const settled: Promise<unknown> = result
-    .catch(() => undefined)
-    .then(() => last.get(bucket) === settled && last.delete(bucket));
-  last.set(bucket, settled);
-  return result;
 }

@@ -9,7 +9,7 @@ import { covering } from '../moves/marks.ts';
 import { hasArrived, moveKey } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { isDeparture, isLive, RELINKED, writeStep } from '../moves/writes.ts';
-import { inKeyOrder } from '../records/patch.ts';
+import { inKeyOrder } from '../engine/key-order.ts';
 import { idOf } from '../shared/links/resolve.ts';
 import { relinked, type Rewrite } from '../shared/links/rewrites.ts';
 import { t } from '../shared/messages/errors.ts';

@@ -39,7 +39,8 @@ import { keepFolder, madeFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
 import { withFallback } from '../engine/offline-fallback.ts';
-import { inKeyOrder, patch } from './patch.ts';
+import { inKeyOrder } from '../engine/key-order.ts';
+import { patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 
 export type RecordsHost = WriteHost &

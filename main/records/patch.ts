@@ -5,9 +5,10 @@
 import { createHash } from 'node:crypto';
 import { WRITE_ID_REUSED } from '../../p2p/write-id.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { Api, FieldPatch, Params, PatchResult, ReadResult, KeyName } from '../contract/index.ts';
+import type { Api, FieldPatch, Params, PatchResult, ReadResult } from '../contract/index.ts';
 import { readRecord, withField } from '../shared/fields/record.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
+import { t } from '../shared/messages/errors.ts';
 import { readKey } from '../shared/reads.ts';
 
 interface RecordVersion {
@@ -78,21 +79,6 @@ function digest(parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
 }
 
-const queues = new WeakMap<object, Map<string, Promise<unknown>>>();
-
-/** Runs the patches of one key at one member in sequence. Otherwise they would read the same version and become siblings. */
-export function inKeyOrder<T>(member: object, { bucket, key }: KeyName, run: () => Promise<T>): Promise<T> {
-  const lastByKey = queues.get(member) ?? new Map<string, Promise<unknown>>();
-  queues.set(member, lastByKey);
-  const id = `${bucket}\0${key}`;
-  const result = (lastByKey.get(id) ?? Promise.resolve()).then(run);
-  const settled: Promise<unknown> = result
-    .catch(() => undefined)
-    .then(() => lastByKey.get(id) === settled && lastByKey.delete(id));
-  lastByKey.set(id, settled);
-  return result;
-}
-
 function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordVersion | undefined {
   const text = only?.encoding === 'utf8' ? only.value : null;
   return text === null || others.length > 0 ? undefined : parseRecord(text, context);
@@ -106,9 +92,9 @@ function parseRecord(text: string, context: string): RecordVersion | undefined {
 
 function notOneRecord({ siblings, maybeStale, movedTo }: ReadResult): ApiError {
   if (siblings.length === 0 && maybeStale === true)
-    return new ApiError('QUORUM_UNREACHABLE', 'The devices that may have this record are offline.');
+    return new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline'));
   if (siblings.every(({ deleted }) => deleted))
-    return new ApiError('NOT_FOUND', 'There is no record with this key.', movedTo && { movedTo });
-  if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', 'This key has several versions. Merge them first.');
-  return new ApiError('BAD_REQUEST', 'The value is not a JSON object with unique field names.');
+    return new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), movedTo && { movedTo });
+  if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  return new ApiError('BAD_REQUEST', t.phrase('notARecord'));
 }

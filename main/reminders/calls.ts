@@ -6,7 +6,7 @@ import { defineCalls, engineOf } from '../engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { integer, keyName, noParams, optional, pageLimit } from '../formats/schemas.ts';
 import { recordApi } from '../records/calls.ts';
-import { inKeyOrder } from '../records/patch.ts';
+import { inKeyOrder } from '../engine/key-order.ts';
 import { isDay } from './days.ts';
 import { applyToOccurrence, MARK_DONE, UNDO_DONE, type DonePorts, type Transition } from './done.ts';
 import type { Reminders } from './reminders.ts';

@@ -11,10 +11,10 @@ const NO_SECRETS = { passphrase: () => Promise.reject(new Error('no passphrase')
 const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht'];
 
 /** The member stops after the file's last test. */
-export async function loneMember(): Promise<Member['dispatch']> {
+export async function loneMember(parts = realParts): Promise<Member['dispatch']> {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-lone-'));
   const options = parseStartOptions(['--data-dir', dir, ...LOCAL, '--create-team', 'Test', '--partitions', '8'], {});
-  const member = await startMember(options, () => undefined, NO_SECRETS, realParts);
+  const member = await startMember(options, () => undefined, NO_SECRETS, parts);
   after(async () => {
     await member.stop();
     rmSync(dir, { recursive: true, force: true });

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../main/contract/index.ts';
-import { inKeyOrder, patch } from '../../../../main/records/patch.ts';
+import { inKeyOrder } from '../../../../main/engine/key-order.ts';
+import { patch } from '../../../../main/records/patch.ts';
 import { FakeApi } from '../../renderer/features/conflicts/fake-api.ts';
 import { sibling } from '../../renderer/features/conflicts/support.ts';
 
