@@ -55,6 +55,7 @@ try {
   await filteringFormulas(page);
   await filtering(page);
   await scrolling(page);
+  await viewing(page);
 } finally {
   await browser.close();
   await member.stop();
@@ -176,6 +177,23 @@ async function scrolling(page: Page): Promise<void> {
   tell('a frame of scrolling', frames);
 }
 
+/** Groups the rows and scrolls them, then shows them as a board and as a calendar. */
+async function viewing(page: Page): Promise<void> {
+  await page.getByTestId('view-options').click();
+  const groupings: number[] = [];
+  for (const column of ['Room', 'Next service', 'Place']) groupings.push(await page.evaluate(timeGrouping, column));
+  tell('rows grouped, with sums', groupings);
+  await scrolling(page);
+  const layouts: number[] = [];
+  for (const layout of ['board', 'calendar', 'board', 'calendar']) {
+    const began = performance.now();
+    await page.getByTestId(`layout-${layout}`).dispatchEvent('click');
+    await page.getByTestId(layout).waitFor();
+    layouts.push(performance.now() - began);
+  }
+  tell('a board or calendar opened', layouts);
+}
+
 function tell(what: string, times: readonly number[]): void {
   console.log(`  ${what.padEnd(42)} p50 ${median(times).toFixed(1)}, p99 ${quantile(times, 0.99).toFixed(1)} ms`);
 }
@@ -220,6 +238,15 @@ async function timeInput({ testid, text }: { readonly testid: string; readonly t
   field.value = text;
   field.dispatchEvent(new InputEvent('input', { bubbles: true }));
   // The first frame renders the result; the second starts once that is done.
+  for (let frames = 0; frames < 2; frames += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
+  return performance.now() - began;
+}
+
+async function timeGrouping(column: string): Promise<number> {
+  const select = document.querySelector('[data-testid=group-by]') as HTMLSelectElement;
+  const began = performance.now();
+  select.value = column;
+  select.dispatchEvent(new Event('change', { bubbles: true }));
   for (let frames = 0; frames < 2; frames += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
   return performance.now() - began;
 }

@@ -11,7 +11,7 @@ import { screenshotThemes } from './story.ts';
 const PHONE = { width: 390, height: 844 };
 const COLUMNS = [
   { field: 'Status', kind: 'choice', choices: ['Fine', 'Ordered', 'Broken'] },
-  { field: 'Stock', kind: 'number' },
+  { field: 'Stock', kind: 'count' },
   { field: 'Minimum', kind: 'number' },
   { field: 'Price', kind: 'money', currency: 'EUR' },
   { field: 'Service', kind: 'date' },
@@ -120,6 +120,9 @@ test('VW-6 a grouped grid has headings with sums, and the keyboard skips them', 
   await soon(async () => assert.ok((await centreOf(active)).y + 30 < (await centreOf(page.getByTestId('total'))).y));
   await screenshotThemes(page, 'view-groups');
   await assertAccessible(page, 'groups');
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  const printed = await page.locator('[data-print-sheet] tbody th:first-child').allTextContents();
+  assert.deepEqual(printed, ['Fine (89)', 'Ordered (30)', 'Lost (1)', 'Total (120)']);
   await close(opened);
 });
 

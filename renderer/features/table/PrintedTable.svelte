@@ -6,6 +6,8 @@
   import { printSheet } from '../editor/print-sheet.ts';
   import { cellView } from './cells/cell-view.ts';
   import { NAME_COLUMN, type TableRow } from './rows.ts';
+  import { isGroup, linesOf } from './views/groups/grid-lines.ts';
+  import { sumText } from './views/groups/sums.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -48,7 +50,7 @@
     sheet?.remove();
   }
 
-  function tableSheet({ bucket, columns, shown, rows, nameTitle }: RecordTable): HTMLElement {
+  function tableSheet({ bucket, columns, shown, rows, groups, nameTitle }: RecordTable): HTMLElement {
     const element = document.createElement('table');
     element.toggleAttribute('data-wide', columns.length > UPRIGHT_COLUMNS_MAX);
     const addLine = (to: HTMLElement, tag: 'th' | 'td', texts: readonly string[]): void => {
@@ -73,7 +75,16 @@
           ? visible(row.key)
           : visibleText(cellView(column, row, row.fields.get(column.name), table.links).text),
       );
-    for (const row of shown) addLine(body, 'td', cellsOf(row));
+    const addSums = (label: string, summed: readonly TableRow[]): void =>
+      addLine(body, 'th', [
+        `${visibleText(label)} (${summed.length})`,
+        ...columns.slice(1).map((column) => sumText(column, summed)),
+      ]);
+    for (const line of linesOf(shown, groups)) {
+      if (isGroup(line)) addSums(line.label || t('emptyChoice'), shown.slice(line.from, line.from + line.count));
+      else addLine(body, 'td', cellsOf(line));
+    }
+    if (groups.length > 0) addSums(t('total'), shown);
     return printSheet(
       shown.length < rows.length
         ? t('printedPart', { folder: bucket, shown: String(shown.length), count: String(rows.length) })

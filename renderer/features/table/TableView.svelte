@@ -116,7 +116,7 @@
 
   /** Prints the selected rows, or else all that are shown. */
   function printLabels(): void {
-    app.overlays.showLabels(bucket, records.count > 1 ? records.keys : table.shown.map(({ key }) => key));
+    app.overlays.showLabels(bucket, hasSelection ? records.keys : table.shown.map(({ key }) => key));
   }
 
   $effect(() =>
