@@ -43,6 +43,9 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'take-theirs',
   'find-in-text',
   'save-file',
+  'add-column',
+  'edit-column',
+  'restore-columns',
 ]);
 
 export function isMenuEntryOnPhone(line: MenuEntry): boolean {

@@ -4,7 +4,7 @@
   interface Props extends Omit<HTMLInputAttributes, 'value' | 'id'> {
     label: string;
     value: string;
-    hint?: string;
+    hint?: string | undefined;
     error?: string | null;
   }
   let { label, value = $bindable(), hint, error = null, ...rest }: Props = $props();

@@ -92,6 +92,7 @@ export default {
     firstOrLastCell: 'Erste, letzte Zelle; mit Strg aller Zeilen',
     selectAll: 'Alle Zellen wählen',
     selectColumn: 'Spalte wählen; mit Umschalt die Zeile',
+    columnMenu: 'Menü der Spalte öffnen',
     resizeColumn: 'Auf dem Spaltennamen: schmaler, breiter',
     filterByText: 'Nach Wörtern filtern',
     newRecord: 'Neuer Eintrag',

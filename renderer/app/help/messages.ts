@@ -90,6 +90,7 @@ export const t = translator('help', {
   firstOrLastCell: 'First cell, last; with Ctrl of all rows',
   selectAll: 'Choose all cells',
   selectColumn: 'Choose the column; with Shift the row',
+  columnMenu: 'Open the menu of the column',
   resizeColumn: 'On the name of a column: narrower, wider',
   filterByText: 'Filter by words',
   newRecord: 'New record',

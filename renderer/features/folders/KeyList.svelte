@@ -194,6 +194,15 @@
   $effect(() => {
     if (!browser.loading && openKey === undefined) folder.chooseDefault(browser.entries);
   });
+  $effect(() => {
+    if (openKey !== undefined || folder.settings.view !== undefined) return;
+    let isCurrent = true;
+    app.client.schema({ bucket }).then(
+      (schema) => isCurrent && folder.followSchema(schema),
+      () => undefined,
+    );
+    return () => (isCurrent = false);
+  });
   $effect(() =>
     app.actions.offer([
       {

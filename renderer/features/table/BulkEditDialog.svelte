@@ -10,8 +10,9 @@
   import type { CellStep, StepPhase } from './saving/cell-step.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './cell-edit.ts';
-  import { planChanges, sharedValue, type CellTarget } from './bulk-edit.ts';
+  import { planChanges, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
   import { formatField, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { withFields } from './saving/save-field.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -19,37 +20,50 @@
     /** Runs the edit and records it for undo. */
     editing: CellEditing;
     /** The records that all get the same value in one field. */
-    rows: readonly TableRow[];
+    rows?: readonly TableRow[];
     /** The initially selected field. */
-    column: string;
+    column?: string;
     /** The pasted cells, each with its own value, or `null` if this is not a paste. */
-    pasted: readonly CellTarget[] | null;
+    pasted?: readonly CellTarget[] | null;
     /** The number of pasted cells that fall outside the table or on the name column. */
-    beyond: number;
+    beyond?: number;
+    /** Changes that are already planned, such as the conversion of a column's values. */
+    prepared?: { readonly title: string; readonly plan: Changes };
     /** Called when every cell was saved. */
     onDone: (told: StepNotice) => void;
     onClose: () => void;
   }
-  let { table, editing, rows, column, pasted, beyond, onDone, onClose }: Props = $props();
+  let {
+    table,
+    editing,
+    rows = [],
+    column = NAME_COLUMN,
+    pasted = null,
+    beyond = 0,
+    prepared,
+    onDone,
+    onClose,
+  }: Props = $props();
 
   const SHOWN_MAX = 8;
   const NAMES_MAX = 20;
-  const fields = $derived(table.columns.filter(({ name }) => name !== NAME_COLUMN).map(({ name }) => name));
+  const fields = $derived(table.columns.filter(({ name, spec }) => name !== NAME_COLUMN && spec?.kind !== 'formula'));
   let chosen = $state('');
   let isSubmitted = $state(false);
   let step = $state.raw<CellStep | null>(null);
-  const name = $derived(chosen === '' ? (column === NAME_COLUMN ? (fields[0] ?? '') : column) : chosen);
+  const name = $derived((fields.find((one) => one.name === (chosen || column)) ?? fields[0])?.name ?? '');
   /** Starts with the value that all records share, if any. */
   let typed = $derived(sharedValue(rows, name, table.columns.find((one) => one.name === name)?.spec));
   const aims = $derived.by(() => {
     const kind = kindIn(table, name);
-    return pasted ?? rows.map((row) => ({ row, column: name, kind, typed }));
+    return pasted ?? (name === '' ? [] : rows).map((row) => ({ row, column: name, kind, typed }));
   });
-  const plan = $derived(planChanges(aims));
+  const plan = $derived(prepared?.plan ?? planChanges(aims));
   const phase = $derived<StepPhase>(step?.phase ?? 'review');
   const TITLES = { running: 'changing', done: 'changed', undoing: 'undoing', undone: 'undone' } as const;
   const title = $derived.by(() => {
     if (phase !== 'review') return t(TITLES[phase]);
+    if (prepared !== undefined) return prepared.title;
     return pasted === null ? t('changeRecords', { count: rows.length }) : t('pasteCells', { count: pasted.length });
   });
 
@@ -65,9 +79,12 @@
     if (told !== null && started.saved === started.size) onDone(told);
   }
 
-  function previewText(written: string | undefined): string {
-    if (written === undefined || written === 'null' || written === '""') return t('empty');
-    return written.startsWith('"') ? String(JSON.parse(written)) : written;
+  /** The text that the cell shows for this record. A deleted column shows its stored value. */
+  function previewText(row: TableRow, field: string): string {
+    const shown = table.allColumns.find((one) => one.name === field);
+    return visibleText(
+      (shown?.spec === undefined ? formatField(row.fields.get(field)) : shown.textOf(row)) || t('empty'),
+    );
   }
 
   function skippedText(keys: readonly string[]): string {
@@ -86,10 +103,10 @@
 >
   {#if step === null}
     <form id="many" onsubmit={begin}>
-      {#if pasted === null}
+      {#if pasted === null && prepared === undefined}
         <label class="field">
           {t('field')}<select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
-            {#each fields as field (field)}<option value={field}>{visible(field)}</option>{/each}
+            {#each fields as field (field.name)}<option value={field.name}>{visible(field.label)}</option>{/each}
           </select>
         </label>
         <Field
@@ -108,8 +125,9 @@
         {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
           <li>
             <span class="name">{visible(seen.key)}</span><span class="value">
-              <del>{visibleText(formatField(seen.fields.get(changed)) || t('empty'))}</del> → {visibleText(
-                previewText(written),
+              <del>{previewText(seen, changed)}</del> → {previewText(
+                withFields(seen, new Map([[changed, written]])),
+                changed,
               )}
             </span>
           </li>

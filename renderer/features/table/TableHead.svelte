@@ -1,13 +1,18 @@
 <script lang="ts">
-  /** The column headers. A click sorts, dragging reorders, and dragging the right edge resizes. */
-  import { ArrowDown, ArrowUp } from '@lucide/svelte';
+  /** The column headers. A click sorts, dragging reorders, dragging the right edge resizes, and each has a menu. */
+  import { ArrowDown, ArrowUp, Plus } from '@lucide/svelte';
   import { tick } from 'svelte';
+  import type { DeclaredKind } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import type { Column } from './columns.ts';
+  import { columnKind, type Column } from './columns.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { NAME_COLUMN } from './rows.ts';
   import ColumnFilterButton from './ColumnFilterButton.svelte';
+  import { getColumnCommands } from './heading/column-commands.svelte.ts';
+  import ColumnMenu from './heading/ColumnMenu.svelte';
+  import { KIND_ICONS } from './heading/kind-icons.ts';
+  import { t as headingText } from './heading/messages.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -15,6 +20,8 @@
     folder: FolderView;
   }
   let { table, folder }: Props = $props();
+  const commands = getColumnCommands();
+  const { selection, editing } = commands;
   const order = $derived(table.order);
 
   const STEP_PX = 16;
@@ -22,16 +29,54 @@
   /** The name of the dragged column. */
   let moving = $state<string | null>(null);
   let over = $state<string | null>(null);
+  /** The name of the column whose menu is open. */
+  let menuOf = $state<string | null>(null);
+  /** The menu was opened from a cell, so the focus returns to the grid. */
+  let isFromCell = false;
+  let head = $state<HTMLElement>();
+  const grid = $derived(head?.closest<HTMLElement>('[role=grid]'));
 
-  function sort(name: string): void {
-    table.sortBy(name);
-    folder.saveSortOrder(table.order);
+  function kindOf({ name, spec }: Column): DeclaredKind {
+    const kind = spec?.kind ?? columnKind(table.rows, name);
+    return kind === 'json' || kind === 'empty' || !Object.hasOwn(KIND_ICONS, kind) ? 'text' : kind;
   }
 
-  function move(name: string, to: number): void {
-    if (name === NAME_COLUMN) return;
-    table.moveColumn(name, to);
-    folder.saveColumnOrder(table.columns);
+  /** Shows the top of the sorted table. The active cell moves there too, because the grid keeps it in view. */
+  function sort(name: string, place: number, isDown?: boolean): void {
+    if (isDown === undefined) table.sortBy(name);
+    else table.order = { column: name, isDown };
+    folder.saveSortOrder(table.order);
+    if (!editing.commit()) return;
+    if (selection.index >= 0) selection.set(0, place);
+    grid?.scrollTo({ top: 0 });
+  }
+
+  function openMenu(event: Event, name: string | undefined): void {
+    if (name === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    [menuOf, isFromCell] = [name, event.target === grid];
+  }
+
+  /** Runs in the capture phase, before the grid's own context menu. */
+  function onContextMenu(event: MouseEvent): void {
+    if (event.target instanceof Element && head?.contains(event.target) === true)
+      openMenu(event, event.target.closest<HTMLElement>('[role=columnheader]')?.dataset['name']);
+  }
+
+  function onGridKey(event: KeyboardEvent): void {
+    if (event.altKey && event.key === 'ArrowDown' && event.target === grid && !event.defaultPrevented)
+      openMenu(event, table.columns[selection.column]?.name);
+  }
+
+  /** An element loses the focus when it is moved in the DOM, and a hidden column has no heading left. */
+  async function restoreFocus(name: string): Promise<void> {
+    const toCell = isFromCell;
+    isFromCell = false;
+    await tick();
+    if (commands.dialog !== null) return;
+    const button = toCell ? null : head?.querySelector<HTMLElement>(`[data-name="${CSS.escape(name)}"] > .sort`);
+    (button ?? grid)?.focus();
   }
 
   function onDragOver(event: DragEvent, name: string): void {
@@ -43,7 +88,7 @@
   function onDrop(event: DragEvent, place: number): void {
     if (moving === null) return;
     event.preventDefault();
-    move(moving, place);
+    void commands.move(moving, place);
   }
 
   function startResize(event: PointerEvent & { readonly currentTarget: HTMLElement }, column: Column): void {
@@ -67,33 +112,31 @@
     folder.saveWidth(name, table.setWidth(name));
   }
 
-  function onkeydown(
-    event: KeyboardEvent & { readonly currentTarget: HTMLElement },
-    { name, widthPx }: Column,
-    place: number,
-  ): void {
+  function onkeydown(event: KeyboardEvent, { name, widthPx }: Column, place: number): void {
+    if (event.altKey && event.key === 'ArrowDown') return openMenu(event, name);
     if (!event.altKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
     const step = event.key === 'ArrowLeft' ? -1 : 1;
     event.preventDefault();
     if (event.shiftKey) {
-      const button = event.currentTarget;
-      move(name, place + step);
-      // An element loses the focus when it is moved in the DOM.
-      void tick().then(() => button.focus());
+      void commands.move(name, place + step);
+      void restoreFocus(name);
       return;
     }
     folder.saveWidth(name, table.setWidth(name, widthPx + step * STEP_PX));
   }
 </script>
 
-<div class="head" role="row" aria-rowindex="1">
+<svelte:window oncontextmenucapture={onContextMenu} onkeydown={onGridKey} />
+
+<div bind:this={head} class="head" role="row" aria-rowindex="1">
   {#each table.columns as column, place (column.name)}
     {@const isSorted = order.column === column.name}
-    {@const heading = visible(column.name === NAME_COLUMN ? table.nameTitle : column.name)}
+    {@const heading = visible(column.label)}
     <div
       class={['cell', { numeric: column.isNumeric, over: over === column.name && moving !== column.name }]}
       role="columnheader"
       tabindex="-1"
+      aria-label={heading}
       aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'}
       data-testid="column"
       data-name={column.name}
@@ -102,13 +145,18 @@
     >
       <button
         type="button"
+        class="sort"
         title={t('columnTitle', { column: heading })}
         draggable={column.name !== NAME_COLUMN}
-        onclick={() => sort(column.name)}
+        onclick={() => sort(column.name, place)}
         onkeydown={(event) => onkeydown(event, column, place)}
         ondragstart={() => (moving = column.name)}
         ondragend={() => ([moving, over] = [null, null])}
       >
+        {#if column.name !== NAME_COLUMN}
+          {@const Icon = KIND_ICONS[kindOf(column)]}
+          <Icon size={13} aria-hidden="true" />
+        {/if}
         <span>{heading}</span>
         {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp
             size={13}
@@ -116,6 +164,17 @@
           />{/if}
       </button>
       {#if column.name !== NAME_COLUMN}<ColumnFilterButton {table} {column} />{/if}
+      <ColumnMenu
+        name={column.name}
+        {heading}
+        {place}
+        bind:open={
+          () => menuOf === column.name,
+          (isOpen) => (menuOf = isOpen ? column.name : menuOf === column.name ? null : menuOf)
+        }
+        onSort={(isDown) => sort(column.name, place, isDown)}
+        onLeave={() => void restoreFocus(column.name)}
+      />
       <!-- The resize handle is for pointers only. The button has keyboard shortcuts for resizing. -->
       <div
         class="edge"
@@ -127,6 +186,18 @@
         onpointercancel={endResize}
         ondblclick={() => fit(column)}
       ></div>
+      {#if place === table.columns.length - 1}
+        <button
+          type="button"
+          class="add"
+          aria-label={headingText('add')}
+          title={headingText('add')}
+          data-testid="add-column"
+          onclick={() => commands.open({ name: 'add' })}
+        >
+          <Plus size={15} aria-hidden="true" />
+        </button>
+      {/if}
     </div>
   {/each}
 </div>
@@ -173,13 +244,31 @@
     font-weight: var(--weight-medium);
     cursor: pointer;
   }
+  .sort {
+    padding-right: var(--space-1);
+  }
+  /* Lies outside the grid's columns, so that rows need no cell for it. */
+  .add {
+    position: absolute;
+    top: 0;
+    left: calc(100% + 1px);
+    justify-content: center;
+    width: 2.75rem;
+    height: calc(100% + 1px);
+    border-right: 1px solid var(--line);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  .add:hover {
+    background: var(--surface-hover);
+  }
   button:hover {
     color: var(--text);
   }
   button:focus-visible {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  .numeric button {
+  .numeric .sort {
     justify-content: flex-end;
   }
   span {

@@ -7,6 +7,9 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { ColumnCommands, setColumnCommands } from './heading/column-commands.svelte.ts';
+  import ColumnDialogs from './heading/ColumnDialogs.svelte';
+  import { t as headingText } from './heading/messages.ts';
   import { SelectionCommands } from './selection-commands.svelte.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
@@ -54,6 +57,7 @@
   const { table, selection: mark, saving, editing } = session;
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
+  const columns = setColumnCommands(new ColumnCommands(session, (notice) => records.report(notice)));
   /** Edits of fewer cells finish too quickly to need a progress bar. */
   const PROGRESS_CELLS_MIN = 200;
   let scroller = $state<HTMLDivElement>();
@@ -162,6 +166,9 @@
       {#snippet icon()}<Table2 />{/snippet}
       {#snippet action()}
         <Button variant="primary" onclick={() => app.overlays.showNewKey(bucket, 'record')}>{t('newRecord')}</Button>
+        <Button data-testid="add-first-column" onclick={() => columns.open({ name: 'add' })}>
+          {headingText('add')}
+        </Button>
         <Button variant="ghost" onclick={() => folder.choose('list')}>{t('showList')}</Button>
         {#if table.others === 0}<RemoveFolder {bucket} />{/if}
       {/snippet}
@@ -222,6 +229,7 @@
     onClose={() => (records.pendingEdit = null)}
   />
 {/if}
+<ColumnDialogs onLeave={() => scroller?.focus()} />
 
 <style>
   .records {

@@ -40,8 +40,8 @@ const INITIAL_WIDTH_MAX_PX = 360;
 /** The character width of the widest system fonts. It errs high, because a truncated date loses its year. */
 const CHARACTER_PX = 8.5;
 const PADDING_PX = 28;
-/** Room in the header for the sort arrow and the filter button. */
-const HEAD_PX = 80;
+/** Room in the header for the kind's icon, the sort arrow and two buttons. */
+const HEAD_PX = 104;
 /** Room in a cell for buttons and chips. */
 const CONTROLS_PX: Partial<Record<ColumnSpec['kind'], number>> = { count: 56, choice: 16, choices: 32, person: 16 };
 /** The icon and padding of a conflict's mark beside a name. */
@@ -108,12 +108,6 @@ export function inUserOrder<C extends ObservedColumn>(columns: readonly C[], pla
   const placeOf = new Map(places.map((name, place) => [name, place]));
   const at = ({ name }: C): number => (name === NAME_COLUMN ? -1 : (placeOf.get(name) ?? places.length));
   return columns.toSorted((a, b) => at(a) - at(b));
-}
-
-/** The column names after moving one column to the index `to`. The name column stays first. */
-export function orderAfterMove(columns: readonly ObservedColumn[], name: string, to: number): readonly string[] {
-  const others = columns.map((column) => column.name).filter((other) => other !== name);
-  return others.toSpliced(Math.max(1, to), 0, name);
 }
 
 export function clampWidth(widthPx: number): number {

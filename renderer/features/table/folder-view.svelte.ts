@@ -1,5 +1,8 @@
-/** Shows a folder as a list or a table. Without a choice by the user, a larger folder of mostly records is a table. */
-import type { Column } from './columns.ts';
+/**
+ * Shows a folder as a list or a table. Without a choice by the user, a folder with declared columns or a larger folder
+ * of mostly records is a table.
+ */
+import type { TableSchema } from '../../../main/contract/index.ts';
 import { saveViewSettings, readViewSettings, type ViewSettings, type ViewStorage } from './view-settings.ts';
 import type { Order } from './rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
@@ -39,10 +42,6 @@ export class FolderView {
     saveViewSettings(this.#storage, this.#team, this.#folder, { widths: { ...this.settings.widths, [name]: widthPx } });
   }
 
-  saveColumnOrder(columns: readonly Column[]): void {
-    saveViewSettings(this.#storage, this.#team, this.#folder, { places: columns.map(({ name }) => name) });
-  }
-
   /** Stores the sort order of "All". A saved view has its own. */
   saveSortOrder(order: Order): void {
     if (this.settings.openView === undefined) saveViewSettings(this.#storage, this.#team, this.#folder, { order });
@@ -59,5 +58,10 @@ export class FolderView {
     const records = entries.filter((entry) => !isFolder(entry) && languageOf(entry.contentType) === 'json').length;
     // Stores the choice, so that the folder opens as a table right away next time.
     if (records >= RECORDS_MIN && records >= RECORDS_SHARE * entries.length) this.choose('table');
+  }
+
+  /** Switches to the table if the folder has declared columns, unless this device has already chosen a view. */
+  followSchema({ columns }: TableSchema): void {
+    if (this.settings.view === undefined && columns.some(({ deleted }) => deleted !== true)) this.choose('table');
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { ApiEvent, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { passes, type ColumnFilter } from './column-filter.ts';
-import { clampWidth, fittingWidth, orderAfterMove, type Column } from './columns.ts';
+import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
 import { withFields } from './saving/save-field.ts';
 import { BY_NAME, matcherOf, rowOf, type Order, type TableRow } from './rows.ts';
@@ -284,11 +284,6 @@ export class RecordTable {
   /** The changes that declare the undeclared columns with their present kinds and order. */
   declare(): readonly SchemaChange[] {
     return this.#columns.declare(this.rows);
-  }
-
-  /** Moves an undeclared column on this device. @param to The zero-based target index. */
-  moveColumn(name: string, to: number): void {
-    this.#columns.places = orderAfterMove(this.columns, name, to);
   }
 
   /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */

@@ -1,0 +1,63 @@
+<script lang="ts">
+  /** Lists the hidden and deleted columns, each with a button that shows it again. */
+  import { tick } from 'svelte';
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { getColumnCommands } from './column-commands.svelte.ts';
+  import { KIND_ICONS } from './kind-icons.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    onRestored: () => void;
+  }
+  let { onRestored }: Props = $props();
+
+  const commands = getColumnCommands();
+  let list = $state<HTMLElement>();
+
+  async function restore(spec: ColumnSpec): Promise<void> {
+    void commands.restore(spec);
+    onRestored();
+    await tick();
+    // The focused button has left with its column.
+    list?.querySelector('button')?.focus();
+  }
+</script>
+
+<ul bind:this={list}>
+  {#each commands.absent as spec (spec.field)}
+    {@const Icon = KIND_ICONS[spec.kind]}
+    {@const column = visible(spec.label)}
+    <li>
+      <Icon size={14} aria-hidden="true" />
+      <span class="label">{column}</span>
+      <span class="state">{t(spec.deleted === true ? 'isDeleted' : 'isHidden')}</span>
+      <Button aria-label={t('showColumn', { column })} data-testid="restore-column" onclick={() => void restore(spec)}>
+        {t('show')}
+      </Button>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-1) 0;
+  }
+  li > :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  .label {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .state {
+    margin-right: auto;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

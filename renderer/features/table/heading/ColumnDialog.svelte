@@ -1,0 +1,200 @@
+<script lang="ts">
+  /** The dialog that adds, edits or renames a column. It changes no record: a conversion is a bulk edit of its own. */
+  import { TriangleAlert } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import AbsentColumns from './AbsentColumns.svelte';
+  import { getColumnCommands } from './column-commands.svelte.ts';
+  import { ColumnDraft } from './column-draft.svelte.ts';
+  import { misfitsIn, type Conversion } from './column-values.ts';
+  import ColumnOptions from './ColumnOptions.svelte';
+  import KindChoice from './KindChoice.svelte';
+  import { loadKeyFinder, withIds } from './link-targets.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    /** The column to edit. Without it, the dialog adds one. */
+    before?: ColumnSpec;
+    /** The visible column to the left of a new one. */
+    after?: string | undefined;
+    /** Shows only the label. */
+    isRenaming?: boolean;
+    onClose: () => void;
+  }
+  let { before, after, isRenaming = false, onClose }: Props = $props();
+
+  const LABEL_CHARS_MAX = 200;
+  const id = $props.id();
+  const { client } = getApp();
+  const commands = getColumnCommands();
+  const { table, specs } = commands;
+  const draft = untrack(() => new ColumnDraft(table, specs, before));
+  const columns = $derived([...specs.filter(({ field }) => field !== draft.field), draft.spec]);
+  const title = $derived(
+    before === undefined ? t('add') : t(isRenaming ? 'renameTitle' : 'editTitle', { column: visible(before.label) }),
+  );
+  let isSubmitted = $state(false);
+  let isSaving = $state(false);
+  let isConverting = $state(true);
+  let error = $state<string | null>(null);
+  let form = $state<HTMLFormElement>();
+
+  /** `undefined` while the linked folder is read. */
+  let keyOf = $state.raw<(title: string) => string | undefined>();
+  const linkedFolder = $derived(draft.kind === 'link' && draft.values.length > 0 ? draft.folder : undefined);
+  $effect(() => {
+    keyOf = undefined;
+    if (linkedFolder === undefined) return;
+    let isCurrent = true;
+    loadKeyFinder(client, linkedFolder).then(
+      (finder) => isCurrent && (keyOf = finder),
+      (failure: unknown) => isCurrent && ([error, keyOf] = [messageOf(failure), () => undefined]),
+    );
+    return () => (isCurrent = false);
+  });
+  const isChecking = $derived(
+    before !== undefined && !isRenaming && (table.loading || (linkedFolder !== undefined && keyOf === undefined)),
+  );
+
+  const misfits = $derived.by(() => {
+    if (before === undefined || isRenaming || isChecking) return { count: 0, conversions: [] };
+    const { field, label, kind } = before;
+    return misfitsIn(
+      table.rows,
+      { field, label, ...draft.options },
+      {
+        ...(keyOf !== undefined && { keyOf }),
+        ...(kind === 'link' && { titleOf: (record: string) => table.links.get(record)?.key }),
+      },
+    );
+  });
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    isSubmitted = true;
+    if (draft.labelError !== null) return form?.querySelector('input')?.focus();
+    if (isSaving) return;
+    [isSaving, error] = [true, null];
+    try {
+      await save(isRenaming && before !== undefined ? { ...before, label: draft.spec.label } : draft.spec);
+    } catch (failure) {
+      error = messageOf(failure);
+    } finally {
+      isSaving = false;
+    }
+  }
+
+  async function save(spec: ColumnSpec): Promise<void> {
+    let conversions: readonly Conversion[] = isConverting ? misfits.conversions : [];
+    if (spec.folder !== undefined) conversions = await withIds(client, spec.folder, conversions);
+    if (!(await (before === undefined ? commands.add(spec, after) : commands.edit(before, spec)))) return;
+    if (conversions.length === 0) return onClose();
+    const changes = conversions.map(({ row, value }) => ({
+      seen: row,
+      column: spec.field,
+      written: JSON.stringify(value),
+    }));
+    commands.open({
+      name: 'values',
+      title: t('convertTitle', { column: visible(spec.label) }),
+      plan: { changes, leftOut: 0, fault: null },
+    });
+  }
+</script>
+
+<Dialog open {title} testid="column-dialog" returnsFocus={false} {onClose}>
+  <form {id} bind:this={form} onsubmit={submit}>
+    <Field
+      label={t('label')}
+      bind:value={draft.label}
+      maxlength={LABEL_CHARS_MAX}
+      error={isSubmitted && !isSaving ? draft.labelError : null}
+      hint={before === undefined || before.field === draft.label ? undefined : t('fieldName', { field: visible(before.field) })}
+      onfocus={({ currentTarget }) => currentTarget.select()}
+      data-testid="column-label"
+    />
+    {#if !isRenaming}
+      <KindChoice bind:kind={draft.kind} />
+      <ColumnOptions {draft} {columns} sample={commands.selection.row ?? table.shown[0]} />
+    {/if}
+    <div class="values" role="status" data-testid="column-misfits">
+      {#if isChecking}
+        <p>{t('stillLoading')}</p>
+      {:else if misfits.count > 0}
+        <p><TriangleAlert size={14} aria-hidden="true" />{t('misfits', { count: misfits.count })}</p>
+        {#if misfits.conversions.length > 0}
+          <label>
+            <input type="checkbox" bind:checked={isConverting} data-testid="column-convert" />
+            {t('convert', { count: misfits.conversions.length })}
+          </label>
+        {/if}
+      {:else if draft.kind === 'formula' && draft.values.length > 0 && !isRenaming}
+        <p><TriangleAlert size={14} aria-hidden="true" />{t('valuesCovered', { count: draft.values.length })}</p>
+      {/if}
+    </div>
+    {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
+  </form>
+  {#if before === undefined && commands.absent.length > 0}
+    <section aria-labelledby="{id}-absent">
+      <h3 id="{id}-absent">{t('restoreTitle')}</h3>
+      <AbsentColumns onRestored={onClose} />
+    </section>
+  {/if}
+  {#snippet footer()}
+    <Button onclick={onClose}>{t('cancel')}</Button>
+    <Button variant="primary" type="submit" form={id} busy={isSaving} data-testid="column-save">
+      {t(before === undefined ? 'addColumn' : 'save')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-4);
+  }
+  .values {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+    font-size: var(--size-s);
+  }
+  .values:not(:has(p)) {
+    position: absolute;
+    padding: 0;
+  }
+  .values p,
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .values :global(svg) {
+    flex: none;
+    color: var(--warn);
+  }
+  input {
+    flex: none;
+    margin: 0;
+  }
+  .error {
+    color: var(--danger);
+  }
+  section {
+    padding-top: var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+  h3 {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+</style>

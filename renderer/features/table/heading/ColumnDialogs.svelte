@@ -1,0 +1,67 @@
+<script lang="ts">
+  /** Shows the open dialog of the column commands, and offers the commands in the palette. */
+  import { tick } from 'svelte';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { chunk } from '../../../ui/lazy-import.ts';
+  import { notify } from '../../../ui/notices.ts';
+  import { NAME_COLUMN } from '../rows.ts';
+  import { getColumnCommands } from './column-commands.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    /** Focuses the grid. */
+    onLeave: () => void;
+  }
+  let { onLeave }: Props = $props();
+
+  const app = getApp();
+  const commands = getColumnCommands();
+  const { table, selection } = commands;
+  const active = $derived(table.columns[selection.column]?.name ?? NAME_COLUMN);
+
+  const load = chunk(() => import('./OpenDialog.svelte'));
+  let OpenDialog = $state.raw<typeof import('./OpenDialog.svelte').default>();
+  $effect(() => {
+    if (commands.dialog === null || OpenDialog !== undefined) return;
+    Promise.resolve(load()).then(
+      (module) => (OpenDialog = module.default),
+      (error: unknown) => {
+        commands.dialog = null;
+        notify('error', messageOf(error));
+      },
+    );
+  });
+
+  function close(): void {
+    commands.dialog = null;
+    // The dialog traps the focus until it is removed.
+    void tick().then(onLeave);
+  }
+
+  $effect(() => {
+    const detail = visible(table.bucket);
+    return app.actions.offer([
+      { id: 'add-column', label: t('add'), detail, run: () => commands.open({ name: 'add' }) },
+      {
+        id: 'edit-column',
+        label: t('commandEdit'),
+        detail,
+        can: () => active !== NAME_COLUMN,
+        run: () => commands.openFor('edit', active),
+      },
+      {
+        id: 'restore-columns',
+        label: t('restoreColumns'),
+        detail,
+        can: () => commands.absent.length > 0,
+        run: () => commands.open({ name: 'restore' }),
+      },
+    ]);
+  });
+</script>
+
+{#if commands.dialog !== null && OpenDialog !== undefined && table.schema.isLoaded}
+  {#key commands.dialog}<OpenDialog opened={commands.dialog} onClose={close} />{/key}
+{/if}

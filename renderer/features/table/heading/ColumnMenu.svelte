@@ -1,0 +1,155 @@
+<script lang="ts">
+  /** The button in a column's heading, and the menu that it opens. */
+  import {
+    ArrowDownWideNarrow,
+    ArrowLeft,
+    ArrowLeftToLine,
+    ArrowRight,
+    ArrowRightToLine,
+    ArrowUpNarrowWide,
+    ChevronDown,
+    Eye,
+    EyeOff,
+    Group,
+    PencilLine,
+    SlidersHorizontal,
+    Trash2,
+  } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+  import { NAME_COLUMN } from '../rows.ts';
+  import { getColumnCommands } from './column-commands.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    name: string;
+    heading: string;
+    /** The column's index among the visible columns. */
+    place: number;
+    open: boolean;
+    onSort: (isDown: boolean) => void;
+    /** Restores the focus after the menu has closed, unless a dialog has taken it. */
+    onLeave: () => void;
+  }
+  let { name, heading, place, open = $bindable(), onSort, onLeave }: Props = $props();
+
+  const commands = getColumnCommands();
+  const { table } = commands;
+
+  type Item = readonly [id: string, icon: typeof Eye, label: string, run: () => unknown];
+
+  function sections(): readonly (readonly Item[])[] {
+    const isField = name !== NAME_COLUMN;
+    const isGrouped = table.groupBy === name;
+    const left = table.columns[place - 1]?.name ?? NAME_COLUMN;
+    const all: readonly (readonly (Item | false)[])[] = [
+      [
+        isField && ['edit', SlidersHorizontal, t('edit'), () => commands.openFor('edit', name)],
+        isField && ['rename', PencilLine, t('rename'), () => commands.openFor('rename', name)],
+      ],
+      [
+        ['sort-up', ArrowUpNarrowWide, t('sortUp'), () => onSort(false)],
+        ['sort-down', ArrowDownWideNarrow, t('sortDown'), () => onSort(true)],
+        isField && [
+          'group',
+          Group,
+          t(isGrouped ? 'ungroup' : 'group'),
+          () => (table.groupBy = isGrouped ? null : name),
+        ],
+      ],
+      [
+        isField && ['insert-left', ArrowLeftToLine, t('insertLeft'), () => commands.open({ name: 'add', after: left })],
+        ['insert-right', ArrowRightToLine, t('insertRight'), () => commands.open({ name: 'add', after: name })],
+        place > 1 && ['move-left', ArrowLeft, t('moveLeft'), () => commands.move(name, place - 1)],
+        isField &&
+          place < table.columns.length - 1 && [
+            'move-right',
+            ArrowRight,
+            t('moveRight'),
+            () => commands.move(name, place + 1),
+          ],
+      ],
+      [
+        isField && ['hide', EyeOff, t('hide'), () => commands.hide(name)],
+        commands.absent.length > 0 && ['restore', Eye, t('restoreColumns'), () => commands.open({ name: 'restore' })],
+        isField && ['delete', Trash2, t('delete'), () => commands.openFor('delete', name)],
+      ],
+    ];
+    return all.map((items) => items.filter((item) => item !== false)).filter((items) => items.length > 0);
+  }
+
+  /** The chosen item runs after the menu has closed, so that the menu does not take the focus from a dialog. */
+  let chosen: (() => unknown) | undefined;
+
+  function afterClose(event: Event): void {
+    event.preventDefault();
+    const run = chosen;
+    chosen = undefined;
+    run?.();
+    onLeave();
+  }
+</script>
+
+<DropdownMenu.Root bind:open>
+  <DropdownMenu.Trigger
+    class="column-menu"
+    aria-label={t('menu', { column: heading })}
+    title={t('menuTitle')}
+    data-testid="column-menu"
+  >
+    <ChevronDown size={14} aria-hidden="true" />
+  </DropdownMenu.Trigger>
+  <!-- The grid would clip the menu. -->
+  <DropdownMenu.Portal to="main">
+    <DropdownMenu.Content
+      class="menu"
+      align="end"
+      sideOffset={4}
+      collisionPadding={12}
+      strategy="fixed"
+      aria-label={t('menu', { column: heading })}
+      data-testid="column-menu-items"
+      onCloseAutoFocus={afterClose}
+    >
+      {#each sections() as items, at (at)}
+        {#if at > 0}<DropdownMenu.Separator class="menu-line" />{/if}
+        {#each items as [id, Icon, label, run] (id)}
+          <DropdownMenu.Item class="menu-item" data-testid="column-{id}" onSelect={() => (chosen = run)}>
+            <Icon size={16} aria-hidden="true" />{label}
+          </DropdownMenu.Item>
+        {/each}
+      {/each}
+    </DropdownMenu.Content>
+  </DropdownMenu.Portal>
+</DropdownMenu.Root>
+
+<style>
+  :global(.column-menu) {
+    display: inline-grid;
+    flex: none;
+    place-items: center;
+    width: 1.5rem;
+    height: 1.5rem;
+    margin-right: var(--space-1);
+    padding: 0;
+    border: 0;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--text-faint);
+    cursor: pointer;
+  }
+  :global(.column-filter + .column-menu) {
+    margin-left: calc(-1 * var(--space-1));
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    :global(.column-menu) {
+      width: 2rem;
+      height: 100%;
+      margin-right: 0;
+    }
+  }
+  :global(.column-menu:hover),
+  :global(.column-menu[data-state='open']) {
+    background: var(--surface-hover);
+    color: var(--text);
+  }
+</style>

@@ -1,0 +1,114 @@
+<script lang="ts">
+  /** The kinds of a column as radio buttons, with the explanation of the chosen or hovered one. */
+  import type { DeclaredKind } from '../../../../main/contract/index.ts';
+  import { DECLARED_KINDS } from '../../../../main/shared/fields/column-types.ts';
+  import { KIND_ICONS } from './kind-icons.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    kind: DeclaredKind;
+  }
+  let { kind = $bindable() }: Props = $props();
+
+  const id = $props.id();
+  const HINTS = {
+    text: 'aboutText',
+    number: 'aboutNumber',
+    money: 'aboutMoney',
+    count: 'aboutCount',
+    date: 'aboutDate',
+    boolean: 'aboutBoolean',
+    choice: 'aboutChoice',
+    choices: 'aboutChoices',
+    person: 'aboutPerson',
+    link: 'aboutLink',
+    file: 'aboutFile',
+    formula: 'aboutFormula',
+  } as const;
+</script>
+
+<fieldset aria-describedby={id}>
+  <legend>{t('kind')}</legend>
+  <div>
+    {#each DECLARED_KINDS as { name, label } (name)}
+      {@const Icon = KIND_ICONS[name]}
+      <label class={{ chosen: name === kind }} title={t(HINTS[name])}>
+        <input
+          type="radio"
+          name={id}
+          value={name}
+          bind:group={kind}
+          aria-describedby={name === kind ? id : undefined}
+          data-testid="kind-{name}"
+        />
+        <Icon size={15} aria-hidden="true" /><span>{label()}</span>
+      </label>
+    {/each}
+  </div>
+  <p {id}>{t(HINTS[kind])}</p>
+</fieldset>
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    margin-bottom: var(--space-1);
+    padding: 0;
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(8.25rem, 1fr));
+    gap: var(--space-1);
+  }
+  label {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-s);
+  }
+  label:hover {
+    background: var(--surface-hover);
+  }
+  label.chosen {
+    border-color: var(--accent);
+    outline: 1px solid var(--accent);
+    background: var(--surface-selected);
+  }
+  label:has(:focus-visible) {
+    box-shadow: var(--focus-ring);
+  }
+  label :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  span {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  input {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    cursor: pointer;
+  }
+  p {
+    margin-top: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** The entry of the lazily loaded chunk that holds all column dialogs. */
+  import { untrack } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import BulkEditDialog from '../BulkEditDialog.svelte';
+  import AbsentColumns from './AbsentColumns.svelte';
+  import { getColumnCommands, type ColumnDialog as Opened } from './column-commands.svelte.ts';
+  import ColumnDialog from './ColumnDialog.svelte';
+  import DeleteColumnDialog from './DeleteColumnDialog.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    opened: Opened;
+    onClose: () => void;
+  }
+  let { opened, onClose }: Props = $props();
+
+  /** A dialog may read its arguments after it has closed. */
+  const dialog = untrack(() => opened);
+  const commands = getColumnCommands();
+</script>
+
+{#if dialog.name === 'add'}
+  <ColumnDialog after={dialog.after} {onClose} />
+{:else if dialog.name === 'restore'}
+  <Dialog open title={t('restoreTitle')} testid="restore-columns" returnsFocus={false} {onClose}>
+    <AbsentColumns onRestored={() => commands.absent.length === 0 && onClose()} />
+    {#snippet footer()}<Button onclick={onClose}>{t('close')}</Button>{/snippet}
+  </Dialog>
+{:else if dialog.name === 'values'}
+  <BulkEditDialog
+    table={commands.table}
+    editing={commands.editing}
+    prepared={dialog}
+    onDone={(notice) => {
+      onClose();
+      void commands.report(Promise.resolve(notice));
+    }}
+    {onClose}
+  />
+{:else if dialog.name === 'delete'}
+  <DeleteColumnDialog spec={dialog.spec} {onClose} />
+{:else}
+  <ColumnDialog before={dialog.spec} isRenaming={dialog.name === 'rename'} {onClose} />
+{/if}

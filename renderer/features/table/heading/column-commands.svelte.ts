@@ -1,0 +1,187 @@
+/** The commands of a table's headings, and the dialog that is open for one of them. */
+import { createContext } from 'svelte';
+import type { ColumnSpec, SchemaChange } from '../../../../main/contract/index.ts';
+import { applyChanges } from '../../../../main/shared/columns/changes.ts';
+import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import type { Changes } from '../bulk-edit.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
+import { BY_NAME, NAME_COLUMN, valueIn } from '../rows.ts';
+import type { CellEditing, StepNotice } from '../saving/cell-editing.svelte.ts';
+import type { CellSelection } from '../saving/cell-selection.svelte.ts';
+import { ColumnStep, isEqual, type ColumnChange } from './column-step.ts';
+import { t } from './messages.ts';
+
+export type ColumnDialog =
+  /** `after` is the visible column to the left of the new one. Default: the last. */
+  | { readonly name: 'add'; readonly after?: string }
+  | { readonly name: 'edit' | 'rename' | 'delete'; readonly spec: ColumnSpec }
+  | { readonly name: 'restore' }
+  /** A bulk edit that converts or clears a column's values. */
+  | { readonly name: 'values'; readonly title: string; readonly plan: Changes };
+
+/** The properties that the column dialog sets. */
+const EDITABLE = ['label', 'kind', 'decimals', 'currency', 'choices', 'folder', 'formula', 'reminder'] as const;
+
+interface Session {
+  readonly table: RecordTable;
+  readonly editing: CellEditing;
+  readonly selection: CellSelection;
+}
+
+type Report = (notice: Promise<StepNotice | null>) => Promise<void>;
+
+export const [getColumnCommands, setColumnCommands] = createContext<ColumnCommands>();
+
+export class ColumnCommands {
+  readonly table: RecordTable;
+  readonly editing: CellEditing;
+  readonly selection: CellSelection;
+  /** Shows a notice, with an Undo button if it has a step. */
+  readonly report: Report;
+  dialog = $state.raw<ColumnDialog | null>(null);
+
+  /** The columns that are hidden, deleted or left out by the open view. */
+  readonly absent = $derived.by((): readonly ColumnSpec[] => {
+    const { fields, schema } = this.table;
+    if (fields === null) return schema.columns.filter(({ hidden, deleted }) => hidden === true || deleted === true);
+    return this.specs.filter(({ field, deleted }) => deleted === true || !fields.includes(field));
+  });
+
+  constructor({ table, editing, selection }: Session, report: Report) {
+    [this.table, this.editing, this.selection, this.report] = [table, editing, selection, report];
+  }
+
+  /** All columns. Undeclared ones have the kind of their values. */
+  get specs(): readonly ColumnSpec[] {
+    const declared = this.#declared;
+    const others = this.table.allColumns.filter(
+      ({ name }) => name !== NAME_COLUMN && !declared.some(({ field }) => field === name),
+    );
+    return [...declared, ...others.map(({ name }): ColumnSpec => ({ field: name, label: name, kind: 'text' }))];
+  }
+
+  /** The columns as any change declares them. Those with nested JSON stay undeclared unless they are changed. */
+  get #declared(): readonly ColumnSpec[] {
+    return applyChanges({ columns: this.table.schema.columns, views: [] }, this.table.declare()).schema.columns;
+  }
+
+  /** Does nothing while a cell editor holds invalid input. */
+  open(dialog: ColumnDialog): void {
+    if (this.editing.commit()) this.dialog = dialog;
+  }
+
+  /** Opens a column's dialog. A column without values is deleted without one. */
+  openFor(name: 'edit' | 'rename' | 'delete', field: string): void {
+    const spec = this.specs.find((one) => one.field === field);
+    if (spec === undefined) return;
+    const isEmpty = (): boolean =>
+      !this.table.loading && this.table.rows.every((row) => isEmptyValue(valueIn(row, field)));
+    if (name === 'delete' && isEmpty()) void this.delete(spec);
+    else this.open({ name, spec });
+  }
+
+  /** Each command resolves to whether its change was saved. */
+  add(spec: ColumnSpec, after = this.table.columns.at(-1)?.name ?? NAME_COLUMN): Promise<boolean> {
+    const { field, ...set } = spec;
+    const { fields } = this.table;
+    return this.#run({
+      text: t('added', { column: visible(spec.label) }),
+      changes: [{ column: field, set }, this.#placeChange(field, after)],
+      ...(fields !== null && { fields: placed(fields, field, after) }),
+    });
+  }
+
+  /** Sends only the properties that differ, so that a teammate's concurrent change of the others survives. */
+  edit(before: ColumnSpec, after: ColumnSpec): Promise<boolean> {
+    const names = EDITABLE.filter((name) => !isEqual(before[name], after[name]));
+    // Saving an undeclared column unchanged confirms its kind.
+    if (names.length === 0 && this.table.schema.column(before.field) !== undefined) return Promise.resolve(true);
+    const column = visible(after.label);
+    const isRenamed = names.length === 1 && names[0] === 'label';
+    return this.#run({
+      text: isRenamed ? t('renamed', { before: visible(before.label), column }) : t('edited', { column }),
+      changes: [
+        {
+          column: before.field,
+          set: Object.fromEntries(names.map((name) => [name, after[name] ?? null])),
+          ...(names.includes('choices') && { seenChoices: before.choices ?? [] }),
+        },
+      ],
+    });
+  }
+
+  /** @param to The column's new index among the visible columns. The name column stays first. */
+  move(field: string, to: number): Promise<boolean> {
+    const { columns, fields } = this.table;
+    const from = columns.findIndex(({ name }) => name === field);
+    const after = columns.toSpliced(from, 1)[to - 1]?.name;
+    if (from < 1 || to === from || after === undefined) return Promise.resolve(false);
+    return this.#run({
+      text: t('moved', { column: this.#labelOf(field) }),
+      ...(fields === null
+        ? { changes: [{ column: field, set: {} }, this.#placeChange(field, after)] }
+        : { fields: placed(fields, field, after) }),
+    });
+  }
+
+  hide(field: string): Promise<boolean> {
+    const { fields } = this.table;
+    const column = this.#labelOf(field);
+    return this.#run(
+      fields === null
+        ? { text: t('hidden', { column }), changes: [{ column: field, set: { hidden: true } }] }
+        : { text: t('hiddenInView', { column }), fields: fields.filter((other) => other !== field) },
+    );
+  }
+
+  delete({ field, label }: ColumnSpec): Promise<boolean> {
+    const { table } = this;
+    if (table.columnFilters.has(field)) table.filterColumn(field, null);
+    if (table.groupBy === field) table.groupBy = null;
+    if (table.order.column === field) table.order = BY_NAME;
+    return this.#run({
+      text: t('deleted', { column: visible(label) }),
+      changes: [{ column: field, set: { deleted: true } }],
+    });
+  }
+
+  /** Shows a hidden or deleted column again. */
+  restore({ field, label, deleted }: ColumnSpec): Promise<boolean> {
+    const { fields } = this.table;
+    return this.#run({
+      text: t('restored', { column: visible(label) }),
+      ...((fields === null || deleted === true) && {
+        changes: [{ column: field, set: { hidden: null, deleted: null } }],
+      }),
+      ...(fields !== null && !fields.includes(field) && { fields: [...fields, field] }),
+    });
+  }
+
+  async #run(change: ColumnChange): Promise<boolean> {
+    if (!this.editing.commit()) return false;
+    // Declaring columns before the schema is known would overwrite the team's declarations.
+    if (!this.table.schema.isLoaded) await this.table.schema.loaded;
+    const step = new ColumnStep(this.table, change);
+    this.editing.add(step);
+    const result = step.redo();
+    await this.report(result);
+    return (await result).step !== undefined;
+  }
+
+  /** Undeclared columns follow the declared ones, so the place after one of them is the last declared place. */
+  #placeChange(column: string, after: string): SchemaChange {
+    const others = this.#declared.filter(({ field }) => field !== column);
+    const left = others.find(({ field }) => field === after) ?? others.at(-1);
+    return { column, after: after === NAME_COLUMN ? null : (left?.field ?? null) };
+  }
+
+  #labelOf(field: string): string {
+    return visible(this.table.schema.column(field)?.label ?? field);
+  }
+}
+
+function placed(fields: readonly string[], field: string, after: string): readonly string[] {
+  const others = fields.filter((other) => other !== field);
+  return others.toSpliced(others.indexOf(after) + 1, 0, field);
+}

@@ -1,0 +1,175 @@
+/** Examines the stored values of a column for its dialog: the options that they suggest, and their exact conversion. */
+import type { ColumnSpec } from '../../../../main/contract/index.ts';
+import { amountOf as displayedAmountOf, decimalMarkOf } from '../../../../main/shared/fields/amounts.ts';
+import { isEmptyValue, typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { booleanKind } from '../../../../main/shared/fields/kinds/boolean.ts';
+import { booleanOf, dateOf, orderOf } from '../../../../main/shared/fields/spellings.ts';
+import { amountOf, decimalMarkIn } from '../../../../main/shared/merge/amounts.ts';
+import { isRecordId } from '../../../../main/shared/record-id.ts';
+import { compareNames } from '../../../ui/name-order.ts';
+import type { Changes } from '../bulk-edit.ts';
+import { valueIn, type TableRow } from '../rows.ts';
+import { writtenIn } from '../saving/save-field.ts';
+
+/** The currencies that each symbol can mean, the most common first. */
+const SYMBOLS: Readonly<Record<string, readonly string[]>> = {
+  '€': ['EUR'],
+  '£': ['GBP'],
+  '¥': ['JPY', 'CNY'],
+  $: ['USD', 'CAD', 'AUD', 'NZD', 'SGD', 'HKD', 'MXN'],
+};
+const UNIT = /[€$£¥%]|[A-Z]{3}/;
+/** A leading zero marks a code, and a number would lose it. */
+const LEADING_ZERO = /^0\d/;
+const LIST_SEPARATOR = /[,;\n]/;
+
+/** A name that no record and no column uses as a field: the label, with a number if it is taken. */
+export function freeField(label: string, rows: readonly TableRow[], columns: readonly ColumnSpec[]): string {
+  const isTaken = (name: string): boolean =>
+    name === '__proto__' ||
+    columns.some(({ field }) => field === name) ||
+    rows.some(({ values }) => Object.hasOwn(values, name));
+  let name = label;
+  for (let number = 2; isTaken(name); number += 1) name = `${label} ${number}`;
+  return name;
+}
+
+export function filledRows(rows: readonly TableRow[], field: string): readonly TableRow[] {
+  return rows.filter((row) => !isEmptyValue(valueIn(row, field)));
+}
+
+/** The distinct values as choices, in natural order. @param isList Texts are lists, such as `red, blue`. */
+export function choicesIn(values: readonly unknown[], isList: boolean): readonly string[] {
+  const items = values.flatMap((value): readonly unknown[] =>
+    Array.isArray(value) ? value : isList && typeof value === 'string' ? itemsOf(value) : [value],
+  );
+  const texts = items.flatMap((item) => (typeof item === 'object' ? [] : [String(item as string).trim()]));
+  return [...new Set(texts)].filter((text) => text !== '').toSorted(compareNames);
+}
+
+/** The first currency that the values name. */
+export function currencyIn(values: readonly unknown[]): string | undefined {
+  const known = new Set(Intl.supportedValuesOf('currency'));
+  return textsIn(values)
+    .map((text) => SYMBOLS[unitOf(text)]?.[0] ?? unitOf(text))
+    .find((code) => known.has(code));
+}
+
+export interface Conversion {
+  readonly row: TableRow;
+  readonly value: unknown;
+}
+
+export interface Misfits {
+  /** The number of values that the kind does not accept. */
+  readonly count: number;
+  /** The misfits that have exactly one reading in the kind. */
+  readonly conversions: readonly Conversion[];
+}
+
+export interface ConversionSources {
+  /** The key of the record that has this title in the linked folder. A link is converted to that key, not to its id. */
+  readonly keyOf?: (title: string) => string | undefined;
+  /** Set if the column held links until now. Returns the title of a linked record. */
+  readonly titleOf?: (id: string) => string | undefined;
+}
+
+export function misfitsIn(rows: readonly TableRow[], spec: ColumnSpec, sources: ConversionSources = {}): Misfits {
+  if (spec.kind === 'formula') return { count: 0, conversions: [] };
+  const { field } = spec;
+  const type = typeOf(spec);
+  const titleOf = (value: unknown): string | undefined =>
+    spec.kind !== 'link' && typeof value === 'string' ? sources.titleOf?.(value) : undefined;
+  const fits = (value: unknown): boolean =>
+    spec.kind === 'link' ? typeof value === 'string' && isRecordId(value) : type.fits(value);
+  const filled = filledRows(rows, field);
+  const misfits = filled.filter((row) => !fits(valueIn(row, field)) || titleOf(valueIn(row, field)) !== undefined);
+  const convert = converterTo(spec, textsIn(filled.map((row) => valueIn(row, field))), sources);
+  const conversions = misfits.flatMap((row) => {
+    const value = valueIn(row, field);
+    const text = row.inConflict ? undefined : (titleOf(value) ?? plainText(row, spec));
+    const converted = text === undefined ? undefined : convert(text);
+    const isValid = converted !== undefined && (spec.kind === 'link' || fits(converted));
+    return isValid ? [{ row, value: converted }] : [];
+  });
+  return { count: misfits.length, conversions };
+}
+
+/** Removes the field from every record that has it. */
+export function clearingPlan(rows: readonly TableRow[], field: string): Changes {
+  const having = rows.filter((row) => valueIn(row, field) !== undefined);
+  const changes = having.flatMap((seen) => (seen.inConflict ? [] : [{ seen, column: field, written: undefined }]));
+  return { changes, leftOut: having.length - changes.length, fault: null };
+}
+
+/** A value as text, or `undefined` if text would lose its structure. A number keeps its spelling. */
+function plainText(row: TableRow, { field, kind }: ColumnSpec): string | undefined {
+  const value = valueIn(row, field);
+  if (typeof value === 'string') return value.trim();
+  if (typeof value !== 'object') return writtenIn(row, field);
+  const isList = Array.isArray(value) && value.every((item) => typeof item === 'string');
+  return isList && (value.length === 1 || kind === 'text') ? value.join(', ') : undefined;
+}
+
+/** @param texts All texts of the column, which reveal its decimal mark and its order of day and month. */
+function converterTo(
+  spec: ColumnSpec,
+  texts: readonly string[],
+  { keyOf }: ConversionSources,
+): (text: string) => unknown {
+  switch (spec.kind) {
+    case 'number':
+    case 'money':
+    case 'count':
+      return amountConverter(spec, texts);
+    case 'date': {
+      const orders = new Set(texts.flatMap((text) => orderOf([text]) ?? []));
+      const [order] = orders.size === 1 ? orders : [];
+      return (text) => (dateOf(text, order) === 'either' ? undefined : dateOf(text, order));
+    }
+    case 'boolean':
+      return (text) => booleanOf(booleanKind.convert?.(text) ?? text);
+    case 'choices':
+      return (text) => (spec.choices?.includes(text) === true ? [text] : [...new Set(itemsOf(text))]);
+    case 'link':
+      return (text) => keyOf?.(text);
+    case 'text':
+    case 'choice':
+    case 'person':
+      return (text) => text;
+    case 'file':
+    case 'formula':
+      return () => undefined;
+  }
+}
+
+function amountConverter({ kind, currency = '' }: ColumnSpec, texts: readonly string[]): (text: string) => unknown {
+  const mark = decimalMarkOf(texts) ?? decimalMarkIn(texts);
+  const units = new Set(texts.map(unitOf).filter((unit) => unit !== ''));
+  // Dropping a unit must not make different amounts look alike, and `50%` could mean 50 or 0.5.
+  const canDrop = (unit: string): boolean =>
+    kind === 'money'
+      ? unit === currency || SYMBOLS[unit]?.includes(currency) === true
+      : units.size === 1 && unit !== '%';
+  return (text) => {
+    const unit = unitOf(text);
+    if (LEADING_ZERO.test(text) || (unit !== '' && !canDrop(unit))) return undefined;
+    const amount = amountOf(text, mark);
+    return mark === undefined || amount === displayedAmountOf(text, mark) ? amount : undefined;
+  };
+}
+
+function unitOf(text: string): string {
+  return /\d/.test(text) ? (UNIT.exec(text)?.[0] ?? '') : '';
+}
+
+function textsIn(values: readonly unknown[]): readonly string[] {
+  return values.flatMap((value) => (typeof value === 'string' ? [value.trim()] : []));
+}
+
+function itemsOf(text: string): readonly string[] {
+  return text
+    .split(LIST_SEPARATOR)
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+}
