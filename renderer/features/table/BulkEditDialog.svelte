@@ -47,18 +47,31 @@
 
   const SHOWN_MAX = 8;
   const NAMES_MAX = 20;
-  const fields = $derived(table.columns.filter(({ name, spec }) => name !== NAME_COLUMN && spec?.kind !== 'formula'));
+  const id = $props.id();
+  /** A formula has no stored value, and a link or a file cannot be typed. Pasting and filling down set those two. */
+  const UNTYPED: readonly (string | undefined)[] = ['formula', 'link', 'file'];
+  const fields = $derived(
+    table.columns.filter(({ name, spec }) => name !== NAME_COLUMN && !UNTYPED.includes(spec?.kind)),
+  );
   let chosen = $state('');
   let isSubmitted = $state(false);
   let step = $state.raw<CellStep | null>(null);
   const name = $derived((fields.find((one) => one.name === (chosen || column)) ?? fields[0])?.name ?? '');
+  const target = $derived(fields.find((one) => one.name === name));
   /** Starts with the value that all records share, if any. */
-  let typed = $derived(sharedValue(rows, name, table.columns.find((one) => one.name === name)?.spec));
+  let typed = $derived(sharedValue(rows, name, target?.spec));
   const aims = $derived.by(() => {
     const kind = kindIn(table, name);
     return pasted ?? (name === '' ? [] : rows).map((row) => ({ row, column: name, kind, typed }));
   });
   const plan = $derived(prepared?.plan ?? planChanges(aims));
+  /** The reason why the column would mark the typed value. */
+  const misfit = $derived.by(() => {
+    const written = plan.changes[0]?.written;
+    return written === undefined || target?.type?.fits(JSON.parse(written)) !== false
+      ? undefined
+      : target.type.misfit();
+  });
   const phase = $derived<StepPhase>(step?.phase ?? 'review');
   const TITLES = { running: 'changing', done: 'changed', undoing: 'undoing', undone: 'undone' } as const;
   const title = $derived.by(() => {
@@ -112,10 +125,15 @@
         <Field
           label={t('newValue')}
           bind:value={typed}
+          list={id}
+          hint={misfit}
           error={isSubmitted ? plan.fault : null}
           onfocus={({ currentTarget }) => currentTarget.select()}
           data-testid="many-value"
         />
+        <datalist {id}>
+          {#each target?.spec?.choices ?? [] as choice (choice)}<option value={choice}></option>{/each}
+        </datalist>
       {:else if plan.fault !== null}
         <p class="fault" role="alert">{plan.fault}</p>
       {/if}
