@@ -12,7 +12,7 @@ import type { Engine } from '../engine/engine.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { matchesDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
-import { LinkCells, type LinkedCells } from './columns/link-cells.ts';
+import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
 import { withCounts } from '../moves/reads.ts';
 import type { Cell } from '../shared/fields/cell.ts';
 import { withFieldNamesOf, changedRecord, withDayOrderOf, newRecord } from './record-row.ts';
@@ -35,9 +35,7 @@ interface Imported {
   readonly isLater: boolean;
 }
 
-interface ImportOptions {
-  readonly bucket: string;
-  readonly dryRun: boolean;
+interface ImportOptions extends LinkOptions {
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
   /** Keeps changes and deletions that were made after the file was saved. */
@@ -48,8 +46,6 @@ interface ImportOptions {
   readonly onRow?: () => boolean;
   /** Awaited before each write, with the cells of its row. */
   readonly beforeWrite: (cells: readonly Cell[]) => Promise<void>;
-  /** Called for each title in a link column that names no record. */
-  readonly onMissingLink: (row: number, link: LinkedCells['missing'][number]) => void;
   /** Called after each write, with its undo information. */
   readonly onWritten?: (written: RestoredKey) => void;
 }
@@ -68,7 +64,7 @@ export async function importTable(
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const links = new LinkCells(engine, table, options);
-  const context = { ...options, engine, away, links };
+  const context = { keepsLater: false, ...options, engine, away, links };
   const run = { isStopped: false };
   const work = async (rows: Iterable<KeyedRow>): Promise<void> => {
     // The workers share one iterator, so each row is imported once.
@@ -167,6 +163,7 @@ function columnsFor(
 }
 
 interface RowContext extends ImportOptions {
+  readonly keepsLater: boolean;
   readonly engine: Engine;
   readonly away: OfflineDevices;
   readonly links: LinkCells;
@@ -176,7 +173,7 @@ async function importRow(
   reach: BulkAccess,
   table: KeyedTable,
   row: KeyedRow,
-  { engine, bucket, dryRun, keepsLater = false, away, links, beforeWrite, onMissingLink, onWritten }: RowContext,
+  { engine, bucket, dryRun, keepsLater, away, links, beforeWrite, onWritten }: RowContext,
 ): Promise<Imported> {
   const { isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
@@ -191,8 +188,7 @@ async function importRow(
     read: { context, siblings },
   } = await readNamed(readKey, row.key, row.plainKey);
   const { stored, before } = storedVersion(key, siblings);
-  const { cells, missing } = await links.resolve(row.cells, before);
-  for (const link of missing) onMissingLink(row.number, link);
+  const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater && (await matchesDeleted(reach, { bucket, key }, columns, cells)))

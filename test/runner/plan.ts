@@ -78,7 +78,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   },
   {
     reason: 'the code of an earlier release, which needs the git history',
-    files: ['test/cluster/released-member.test.ts'],
+    files: ['test/cluster/columns.test.ts', 'test/cluster/released-member.test.ts'],
   },
   {
     reason: 'unusual networks, load and rare administration',
@@ -132,6 +132,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/local-files.test.ts',
       'test/e2e/markdown.test.ts',
       'test/e2e/merging.test.ts',
+      'test/e2e/import-columns.test.ts',
       'test/e2e/names.test.ts',
       'test/e2e/neighbours.test.ts',
       'test/e2e/note-page.test.ts',

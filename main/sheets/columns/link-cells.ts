@@ -10,23 +10,26 @@ import { recordIn } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
 
-export interface LinkedCells {
-  readonly cells: readonly Cell[];
-  /** The titles that name no record. */
-  readonly missing: readonly { readonly column: string; readonly title: string }[];
+export interface LinkOptions {
+  readonly bucket: string;
+  readonly dryRun: boolean;
+  /** Called for each title in a link column that names no record. */
+  readonly onMissingLink: (row: number, link: { readonly column: string; readonly title: string }) => void;
 }
 
 export class LinkCells {
   readonly #engine: Engine;
   readonly #bucket: string;
   readonly #dryRun: boolean;
+  readonly #onMissingLink: LinkOptions['onMissingLink'];
   readonly #table: KeyedTable;
   readonly #columns: readonly Column[];
   readonly #rowsByKey: ReadonlyMap<unknown, KeyedRow>;
   readonly #ids = new Map<string, Promise<string | null>>();
   readonly #titles = new Map<string, Promise<string | undefined>>();
 
-  constructor(engine: Engine, table: KeyedTable, { bucket, dryRun }: { bucket: string; dryRun: boolean }) {
+  constructor(engine: Engine, table: KeyedTable, { bucket, dryRun, onMissingLink }: LinkOptions) {
+    this.#onMissingLink = onMissingLink;
     this.#engine = engine;
     this.#bucket = bucket;
     this.#dryRun = dryRun;
@@ -62,9 +65,9 @@ export class LinkCells {
    * was saved.
    * @param before The JSON of the row's record.
    */
-  async resolve(cells: readonly Cell[], before: string | undefined): Promise<LinkedCells> {
-    if (this.#columns.length === 0) return { cells, missing: [] };
-    const linked = { cells: [...cells], missing: [] as LinkedCells['missing'][number][] };
+  async resolve({ number, cells }: KeyedRow, before: string | undefined): Promise<readonly Cell[]> {
+    if (this.#columns.length === 0) return cells;
+    const linked = [...cells];
     const parts = recordIn(before ?? '')?.parts;
     for (const { index, name, field, spec } of this.#columns) {
       const title = cellToText(cells[index]);
@@ -74,8 +77,8 @@ export class LinkCells {
       const link = isRecordId(stored) ? stored : undefined;
       const isSame = link !== undefined && (await this.#titleOf(link)) === title;
       const id = isSame ? link : await this.#idOf(spec?.folder, keyIn(title));
-      if (id === null && stored !== title) linked.missing.push({ column: name, title });
-      linked.cells[index] = id ?? link ?? title;
+      if (id === null && stored !== title) this.#onMissingLink(number, { column: name, title });
+      linked[index] = id ?? link ?? title;
     }
     return linked;
   }
