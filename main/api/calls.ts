@@ -1,6 +1,6 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
-import { COLUMN_CALLS } from '../columns/calls.ts';
+import { COLUMN_CALLS, type ColumnsHost } from '../columns/calls.ts';
 import type { CallName } from '../contract/index.ts';
 import { COUNT_CALLS } from '../counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
@@ -22,6 +22,7 @@ import { TRASH_CALLS, type TrashHost } from '../trash/calls.ts';
 
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
 export type CallHost = BackupHost &
+  ColumnsHost &
   DeviceHost &
   EditingHost &
   FilesHost &

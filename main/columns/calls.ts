@@ -1,9 +1,14 @@
 /** The calls that read and change a folder's columns and views. */
 import * as v from 'valibot';
+import type { TableSchema } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { bucket as anyBucket } from '../formats/schemas.ts';
 import { changeSchema, readSchema, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
+
+export interface ColumnsHost extends EngineHost {
+  readonly session: { localSchema(bucket: string): Promise<TableSchema> };
+}
 
 const bucket = v.pipe(
   anyBucket,
@@ -11,11 +16,11 @@ const bucket = v.pipe(
 );
 const QUORUM = { withQuorum: true };
 
-export const COLUMN_CALLS = defineCalls<EngineHost>()({
+export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
   schema: {
     params: v.strictObject({ bucket }),
     phone: true,
-    handle: (host, params) => readSchema(engineOf(host), params.bucket),
+    handle: (host, params) => host.session.localSchema(params.bucket),
   },
   changeSchema: {
     params: v.strictObject({ bucket, changes: valid.changes }),

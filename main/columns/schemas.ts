@@ -3,7 +3,7 @@
  * key's siblings, and a write replaces the siblings that it joined, so a conflict never reaches a user.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import { COLUMNS_BUCKET, DEFAULT_SETTINGS, type BucketSettings, type ReadOutcome } from '../../p2p/index.ts';
+import { COLUMNS_BUCKET, DEFAULT_SETTINGS, type BucketSettings, type ReadOutcome, type Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
@@ -12,6 +12,7 @@ import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { inKeyOrder } from '../engine/key-order.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
+import { EMPTY_SCHEMA } from '../shared/columns/changes.ts';
 import { decode, encode, join, withoutRemoved, type Registers } from './registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
@@ -36,6 +37,20 @@ interface Stored {
 
 export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
   return schemaOf((await read(engine, bucket, access)).registers);
+}
+
+/**
+ * Like `readSchema`, but does not ask other devices for a schema that this one lacks. A table waits for the answer, and
+ * a schema that arrives later is announced by an event.
+ */
+export async function readLocalSchema(
+  engine: SchemaEngine & Pick<Engine, 'standing'>,
+  store: Pick<Store, 'list'>,
+  bucket: string,
+): Promise<TableSchema> {
+  const query = { bucket: COLUMNS_BUCKET, prefix: bucket, after: undefined, limit: 1, conflictsOnly: false };
+  const [first] = await store.list(query);
+  return first?.key === bucket || engine.standing().status !== 'up' ? readSchema(engine, bucket) : EMPTY_SCHEMA;
 }
 
 /** Lists the folders that have columns or views, from this device's copy. */

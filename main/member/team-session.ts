@@ -5,9 +5,9 @@ import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
-import type { NewInvite } from '../contract/index.ts';
+import type { NewInvite, TableSchema } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
-import { keepJoined } from '../columns/schemas.ts';
+import { keepJoined, readLocalSchema } from '../columns/schemas.ts';
 import { Counts } from '../counts/counts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
@@ -64,6 +64,7 @@ export interface TeamSession extends TeamServices {
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
   readonly level: TeamLevel;
+  localSchema(bucket: string): Promise<TableSchema>;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
   network(): NetworkFacts | null;
@@ -267,6 +268,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     reminders,
     files,
     level,
+    localSchema: (bucket) => readLocalSchema(engine, store, bucket),
     online: network?.online ?? Promise.resolve(),
     addresses: () => network?.host?.addresses() ?? [],
     network: () => (network?.host === undefined ? null : { ...network.host.seen(), portsLost: lost }),

@@ -310,15 +310,7 @@ export class App {
       case 'edits':
         this.#scheduleStatusRefresh();
         return;
-      case 'due':
-      case 'job':
-      case 'trash':
-      case 'local':
-      case 'door':
-      case 'activity':
-      case 'phones':
-      case 'merging':
-      case 'typing':
+      default:
         return;
     }
   }
