@@ -3,7 +3,13 @@
  * key's siblings, and a write replaces the siblings that it joined, so a conflict never reaches a user.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import { COLUMNS_BUCKET, DEFAULT_SETTINGS, type BucketSettings, type ReadOutcome, type Store } from '../../p2p/index.ts';
+import {
+  COLUMNS_BUCKET,
+  DEFAULT_SETTINGS,
+  type BucketSettings,
+  type ReadOutcome,
+  type Store,
+} from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';

@@ -32,10 +32,15 @@ test('SH-23 the window proposes kinds, takes the user’s, and undoes the column
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'Stock.csv', { type: 'text/csv' }));
     for (const type of ['dragover', 'drop'])
-      document.querySelector('main')?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+      document
+        .querySelector('main')
+        ?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
   }, FILE);
   await page.getByText('Computed, so not imported').waitFor();
-  assert.deepEqual([await kindOf(page, 'Price').inputValue(), await kindOf(page, 'Place').inputValue()], ['money', 'choice']);
+  assert.deepEqual(
+    [await kindOf(page, 'Price').inputValue(), await kindOf(page, 'Place').inputValue()],
+    ['money', 'choice'],
+  );
   await kindOf(page, 'Stock').selectOption('count');
   await kindOf(page, 'Supplier').selectOption({ label: 'Link to Suppliers' });
   await page.getByTestId('sheet-outcome').getByText('5 records to write').waitFor();

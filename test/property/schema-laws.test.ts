@@ -145,8 +145,11 @@ test('CO-4 the later of two changes of one property wins', () => {
 test('CO-2 hundreds of moves into one gap keep the order', () => {
   const declared = FIELDS.map((column) => ({ column, set: {} }));
   const moves = Array.from({ length: 301 }, (_, at) => ({ column: FIELDS[1 + (at % 3)] ?? '', after: 'a' }));
-  const all = [...declared, ...moves];
-  assert.deepEqual(schemaOf(changed(new Map(), all, 1)), applyChanges(EMPTY_SCHEMA, all).schema);
+  const draft = new SchemaDraft(changed(new Map(), declared, 1), 2);
+  for (const move of moves) {
+    draft.change([move]);
+    assert.deepEqual(schemaOf(draft.registers), draft.schema);
+  }
 });
 
 test('CO-2 a kind of a later release reads as text, and survives a new label', () => {
