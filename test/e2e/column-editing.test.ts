@@ -66,7 +66,7 @@ test('CO-30 CO-32 CO-34 CO-36 headings change the columns for the team, with und
   await page.locator('[data-testid=record] [data-column="2"]').click();
   await page.keyboard.type('new\n');
   await page.getByTestId('table-grid').focus();
-  await page.keyboard.press('Alt+ArrowDown');
+  await page.keyboard.press('Alt+m');
   await page.getByTestId('column-move-left').press('Enter');
   await expectHeadings(page, ['Name', 'Note', 'Location']);
   await page.keyboard.press('Control+z');

@@ -139,7 +139,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Mod A', t('selectAll')),
       row('Mod Space', t('selectColumn')),
       row('Alt ← →', t('resizeColumn')),
-      row('Alt ↓', t('columnMenu')),
+      row('Alt M', t('columnMenu')),
       row('/', t('filterByText')),
       row('Mod F', t('filterByText')),
       row('n', t('newRecord'), 'new-record'),

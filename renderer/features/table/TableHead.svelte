@@ -64,9 +64,13 @@
       openMenu(event, event.target.closest<HTMLElement>('[role=columnheader]')?.dataset['name']);
   }
 
+  /** Compares the code, because Option+M types µ on a Mac. So does AltGr+M, which includes Ctrl, on German keyboards. */
+  function isMenuKey({ altKey, ctrlKey, code }: KeyboardEvent): boolean {
+    return altKey && !ctrlKey && code === 'KeyM';
+  }
+
   function onGridKey(event: KeyboardEvent): void {
-    if (event.altKey && event.key === 'ArrowDown' && event.target === grid && !event.defaultPrevented)
-      openMenu(event, table.columns[selection.column]?.name);
+    if (isMenuKey(event) && event.target === grid) openMenu(event, table.columns[selection.column]?.name);
   }
 
   /** An element loses the focus when it is moved in the DOM, and a hidden column has no heading left. */
@@ -113,7 +117,7 @@
   }
 
   function onkeydown(event: KeyboardEvent, { name, widthPx }: Column, place: number): void {
-    if (event.altKey && event.key === 'ArrowDown') return openMenu(event, name);
+    if (isMenuKey(event)) return openMenu(event, name);
     if (!event.altKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
     const step = event.key === 'ArrowLeft' ? -1 : 1;
     event.preventDefault();

@@ -5,7 +5,7 @@ export default {
   tableHeading: {
     add: 'Spalte hinzufügen',
     menu: 'Menü von { $column }',
-    menuTitle: 'Spaltenmenü (Alt+↓)',
+    menuTitle: 'Spaltenmenü (Alt+M)',
     edit: 'Spalte bearbeiten…',
     commandEdit: 'Diese Spalte bearbeiten',
     rename: 'Umbenennen…',

@@ -3,7 +3,7 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 export const t = translator('tableHeading', {
   add: 'Add a column',
   menu: 'Menu of { $column }',
-  menuTitle: 'Column menu (Alt+↓)',
+  menuTitle: 'Column menu (Alt+M)',
   edit: 'Edit the column…',
   commandEdit: 'Edit this column',
   rename: 'Rename…',
