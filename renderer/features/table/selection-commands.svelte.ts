@@ -1,8 +1,9 @@
 /** The commands for a table's selected records and cells, and the notices that report their results. */
 import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
-import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-cells.ts';
+import { blockIn, OWN_CELLS, writeBlock, type Block } from '../../ui/clipboard-cells.ts';
 import { editorText } from './cell-edit.ts';
 import { t as cellText } from './cells/messages.ts';
+import { resolveTitles, titleIn } from './cells/pasted-links.ts';
 import { sumOf, type Column } from './columns.ts';
 import { planChanges, type CellTarget } from './bulk-edit.ts';
 import { clipboardText, pasteConverter } from './pasted-values.ts';
@@ -230,12 +231,26 @@ export class SelectionCommands {
     // handle it.
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
     const { aims, beyond } = editing.pasted(block, pasteConverter(data, block));
+    if (aims.some((aim) => titleIn(aim) !== undefined)) {
+      void resolveTitles(this.#app.client, aims).then((inputOf) =>
+        this.#pasteInto(
+          aims.map((aim) => ({ ...aim, typed: inputOf(aim) })),
+          beyond,
+          block,
+        ),
+      );
+    } else this.#pasteInto(aims, beyond, block);
+    return true;
+  }
+
+  #pasteInto(aims: readonly CellTarget[], beyond: number, block: Block): void {
+    const { selection, editing } = this.#session;
+    const [first = []] = block;
     const plan = planChanges(aims);
     if (plan.fault === null && plan.leftOut === 0 && beyond === 0) void this.report(editing.changeMany(plan));
     else if (selection.isRange || block.length > 1 || first.length > 1)
       this.pendingEdit = { rows: [], pasted: aims, beyond };
-    else if (selection.column > 0) this.edit(only);
-    return true;
+    else if (selection.column > 0) this.edit(first[0]);
   }
 
   /** Creates one record per row of `block`. Returns the first new row that is displayed, or the first error. */
@@ -246,7 +261,14 @@ export class SelectionCommands {
     const { table, editing, saving } = this.#session;
     const { client } = this.#app;
     const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
-    const { rows, errors } = await addRecords(ports, table, block, preset);
+    const pasted = block.map((cells) => cells.map((typed, at) => ({ kind: table.columns[at]?.spec, typed })));
+    const inputOf = await resolveTitles(client, pasted.flat());
+    const { rows, errors } = await addRecords(
+      ports,
+      table,
+      pasted.map((cells) => cells.map(inputOf)),
+      preset,
+    );
     const [fault = null] = errors;
     const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
     if (first === undefined) return { first, fault };

@@ -7,6 +7,7 @@ import { declaredTable } from './declared-table.ts';
 
 const { editorText, parseCell } = await import('../../../../../../renderer/features/table/cell-edit.ts');
 const { cellView } = await import('../../../../../../renderer/features/table/cells/cell-view.ts');
+const { resolveTitles } = await import('../../../../../../renderer/features/table/cells/pasted-links.ts');
 const { pasteConverter } = await import('../../../../../../renderer/features/table/pasted-values.ts');
 const { addRecords } = await import('../../../../../../renderer/features/table/saving/new-record.ts');
 
@@ -38,6 +39,16 @@ test('TB-46 a pasted number keeps its value, whichever notation its source has',
   assert.deepEqual(pasted('€1,250.50', ['text/html'], '<table>'), { written: '1250.50' });
   assert.deepEqual(pasted('$5', ['text/plain']), { written: '"$5"' });
   assert.equal(editorText({ name: 'p', kind: 'number', text: '', written: '12.50' }, price, GERMAN), '12,50');
+});
+
+test('TB-46 a pasted title becomes a link, and an unknown one stays text', async () => {
+  const kind = { field: 'm', label: 'M', kind: 'link', folder: 'machines' } as const;
+  const cells = [...[' Lathe', 'Mill', ''].map((typed) => ({ kind, typed })), { kind: undefined, typed: 'Lathe' }];
+  const inputOf = await resolveTitles(
+    { recordIds: ({ keys }) => Promise.resolve({ ids: keys.map((key) => (key === 'Lathe' ? 'ID' : null)) }) },
+    cells,
+  );
+  assert.deepEqual(cells.map(inputOf), ['ID', 'Mill', '', 'Lathe']);
 });
 
 const COLUMNS = [
