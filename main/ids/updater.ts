@@ -1,6 +1,6 @@
 /**
- * Updates the entries that a move has outdated without knowing it: the id was issued on another device meanwhile, or an
- * older release made the move. This must happen before the move log drops the move, or its deletion is collected.
+ * Updates the entries that a move has outdated without knowing it: the id was issued on another device meanwhile, or the
+ * mover stopped halfway. This must happen before the move log drops the move, or its deletion is collected.
  */
 import { IDS_BUCKET, MOVES_BUCKET } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';

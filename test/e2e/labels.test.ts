@@ -48,6 +48,7 @@ test('LB-16 each printed label has the code of its record, at its place on the p
   const { page } = opened;
   await page.getByTestId('table-grid').focus();
   await page.keyboard.press('Control+a');
+  await screenshotThemes(page, 'labels-selection');
   await page.getByTestId('many-labels').click();
   await page.getByTestId('labels-count').getByText('4 labels on one sheet').waitFor();
   await page.getByTestId('labels-column').selectOption({ label: 'Place' });
@@ -127,6 +128,10 @@ test('LB-18 a scanner opens the record from the palette and from both search fie
   await page.getByTestId('key-search').focus();
   await scan(page, 'FGHJKLNPRSTVXBTT');
   await page.getByText('No record has this label').waitFor();
+  // A record in another folder replaces the search field, and the new one takes the focus.
+  await scan(page, grinder);
+  await page.locator('[data-testid=table-filter]:focus').waitFor();
+  await page.getByTestId('form').waitFor();
   await scan(page, vice);
   await page.getByText('“Vice” in tools, which was deleted').waitFor();
   await page.getByRole('button', { name: 'Show Trash' }).click();

@@ -127,6 +127,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/forms.test.ts',
       'test/e2e/hostile.test.ts',
       'test/e2e/inviting.test.ts',
+      'test/e2e/labels.test.ts',
       'test/e2e/layers.test.ts',
       'test/e2e/links.test.ts',
       'test/e2e/local-files.test.ts',

@@ -18,7 +18,7 @@
   import { parentOf } from '../../client/key-tree.ts';
   import ViewSwitch from './ViewSwitch.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
-  import { handleScan } from '../labels/scan.ts';
+  import { focusAfterScan, handleScan } from '../labels/scan.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -110,6 +110,7 @@
       {onkeydown}
       placeholder={t('search')}
       data-testid="key-search"
+      {@attach focusAfterScan}
     >
       <Kbd keys={['/']} />
     </SearchField>

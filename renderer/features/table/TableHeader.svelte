@@ -11,7 +11,7 @@
   import ViewSwitch from '../folders/ViewSwitch.svelte';
   import type { TableViews } from './views/table-views.svelte.ts';
   import ViewOptions from './views/ViewOptions.svelte';
-  import { handleScan } from '../labels/scan.ts';
+  import { focusAfterScan, handleScan } from '../labels/scan.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -46,6 +46,7 @@
       {onkeydown}
       placeholder={t('searchPlaceholder')}
       data-testid="table-filter"
+      {@attach focusAfterScan}
     />
   </div>
   <Button

@@ -1,9 +1,10 @@
 <script lang="ts">
   /** A folder of records as a table. */
-  import { Table2 } from '@lucide/svelte';
+  import { QrCode, Table2 } from '@lucide/svelte';
   import { onDestroy, tick, untrack } from 'svelte';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -201,9 +202,7 @@
         >
           {t('exportSelected')}
         </Button>{/if}
-      {#if !app.isPhone}<Button variant="ghost" data-testid="many-labels" onclick={printLabels}>
-          {t('printLabels')}
-        </Button>{/if}
+      {#if !app.isPhone}<IconButton label={t('printLabels')} data-testid="many-labels" onclick={printLabels}><QrCode /></IconButton>{/if}
       <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
       {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
           {t('restoreSelected')}

@@ -49,7 +49,7 @@ test('LB-5 the move of another record with the same title does not take the id a
     return ben.id('c');
   });
   assert.equal(await find(id), 'c');
-  await ada.move('ce', 'older');
+  await ada.move('ce', 'bare');
   assert.equal(await find(id), 'e');
 });
 
@@ -100,11 +100,11 @@ test('LB-6 a later move updates both ids that were issued apart', async () => {
   assert.deepEqual([await find(one), await find(other)], ['c', 'c']);
 });
 
-test('LB-7 an id follows the moves of an older release, also after writes without a context', async () => {
+test('LB-7 an id follows a move that did not update it, also after writes without a context', async () => {
   const { team, ada, ben, find } = await startTeam({ settings: LWW });
   const id = await ben.id('a');
   await ada.write('a', 'A1', true);
-  await ada.move('ac', 'older');
+  await ada.move('ac', 'bare');
   await ada.write('c', 'A2', true);
   await ada.write('a', 'new', true);
   await team.run(10_000);
@@ -116,7 +116,7 @@ test('LB-7 the daily scan updates an entry whose move was missed', async () => {
   const { team, ada, ben, find } = await startTeam({ exchangeIntervalMs: 600_000 });
   const id = await ben.id('a');
   for (const device of [ada, ben]) device.handlers.clear();
-  await ada.move('ac', 'older');
+  await ada.move('ac', 'bare');
   await team.run(21 * 60_000);
   await ada.forgetMoves();
   assert.equal(await find(id), 'c');
@@ -157,7 +157,7 @@ for (let seed = 1; seed <= Number(process.env['ID_SEEDS'] ?? 8); seed += 1)
         return;
       }
       await device
-        .move(title + pick(TITLES.filter((one) => one !== title)), pick(['this', 'older'] as const))
+        .move(title + pick(TITLES.filter((one) => one !== title)), pick(['job', 'bare'] as const))
         .catch((error: unknown) =>
           assert.ok(hasCode(error, 'KEY_EXISTS') || hasCode(error, 'QUORUM_UNREACHABLE'), String(error)),
         );

@@ -60,9 +60,9 @@ export class Device {
     return siblings.filter(isLive).map(textOf);
   }
 
-  /** Moves along a path such as `ab bc`, as a job does. An older release does not update the registry. */
-  async move(path: string, release: 'this' | 'older' = 'this'): Promise<void> {
-    const update = (...names: KeyName[]) => release === 'this' && this.#team.finish(updateIdsAt(this.#engine, names));
+  /** Moves along a path such as `ab bc`, as a job does. A `bare` move does not update the registry. */
+  async move(path: string, kind: 'job' | 'bare' = 'job'): Promise<void> {
+    const update = (...names: KeyName[]) => kind === 'job' && this.#team.finish(updateIdsAt(this.#engine, names));
     for (const [from = '', to = ''] of path.split(' ')) {
       await update(nameOf(from));
       await this.#team.finish(moveKey(this.#team.portsOf(this.#name), nameOf(from), nameOf(to)));
