@@ -49,7 +49,7 @@
 
   function nameOf(one: LabelFormat): string {
     const [width, height] = one.label.map((mm) => Math.round(mm * 10) / 10);
-    const facts = { width: width ?? 0, height: height ?? 0, product: one.product };
+    const facts = { width: width ?? 0, height: height ?? 0, product: t('product', { id: one.id }) };
     if (labelsPerPage(one) === 1) return t('singleFormat', facts);
     return t('sheetFormat', { ...facts, paper: one.paper, count: labelsPerPage(one) });
   }

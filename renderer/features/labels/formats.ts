@@ -1,6 +1,7 @@
 /** The label stock that can be printed. All lengths are in millimetres. */
 
 export interface LabelFormat {
+  /** Selects the name of a common product in the message `product`. */
   readonly id: string;
   /** The name of an `@page` rule in `LabelPage.svelte`. */
   readonly paper: 'a4' | 'letter' | '62x29' | '57x32' | '89x36';
@@ -10,8 +11,6 @@ export interface LabelFormat {
   readonly rows: number;
   /** The space between two columns. The labels are centred on the page. */
   readonly gap: number;
-  /** A common product with these dimensions. */
-  readonly product: string;
 }
 
 type Size = readonly [width: number, height: number];
@@ -20,33 +19,17 @@ const A4 = { paper: 'a4', page: [210, 297] } as const;
 const LETTER = { paper: 'letter', page: [215.9, 279.4] } as const;
 const SINGLE = { columns: 1, rows: 1, gap: 0 } as const;
 
-const AVERY_L7160: LabelFormat = {
-  id: 'a4-21',
-  ...A4,
-  label: [63.5, 38.1],
-  columns: 3,
-  rows: 7,
-  gap: 2.54,
-  product: 'Avery L7160',
-};
-const AVERY_5160: LabelFormat = {
-  id: 'letter-30',
-  ...LETTER,
-  label: [66.675, 25.4],
-  columns: 3,
-  rows: 10,
-  gap: 3.175,
-  product: 'Avery 5160',
-};
+const AVERY_L7160: LabelFormat = { id: 'a4-21', ...A4, label: [63.5, 38.1], columns: 3, rows: 7, gap: 2.54 };
+const AVERY_5160: LabelFormat = { id: 'letter-30', ...LETTER, label: [66.675, 25.4], columns: 3, rows: 10, gap: 3.175 };
 
 export const FORMATS: readonly LabelFormat[] = [
   AVERY_L7160,
-  { id: 'a4-24', ...A4, label: [70, 36], columns: 3, rows: 8, gap: 0, product: 'Zweckform 3475' },
-  { id: 'a4-65', ...A4, label: [38.1, 21.2], columns: 5, rows: 13, gap: 2.54, product: 'Avery L7651' },
+  { id: 'a4-24', ...A4, label: [70, 36], columns: 3, rows: 8, gap: 0 },
+  { id: 'a4-65', ...A4, label: [38.1, 21.2], columns: 5, rows: 13, gap: 2.54 },
   AVERY_5160,
-  { id: '62x29', paper: '62x29', page: [62, 29], label: [62, 29], ...SINGLE, product: 'Brother DK-11209' },
-  { id: '57x32', paper: '57x32', page: [57, 32], label: [57, 32], ...SINGLE, product: 'Dymo 11354' },
-  { id: '89x36', paper: '89x36', page: [89, 36], label: [89, 36], ...SINGLE, product: 'Dymo 99012' },
+  { id: 'single-62', paper: '62x29', page: [62, 29], label: [62, 29], ...SINGLE },
+  { id: 'single-57', paper: '57x32', page: [57, 32], label: [57, 32], ...SINGLE },
+  { id: 'single-89', paper: '89x36', page: [89, 36], label: [89, 36], ...SINGLE },
 ];
 
 /** An unknown id selects the paper size that is usual in the locale. */

@@ -10,6 +10,15 @@ export default {
      *[a4] A4
     }, { $count } Stück zu { $width } × { $height } mm ({ $product })`,
     singleFormat: 'Etikettendrucker, { $width } × { $height } mm ({ $product })',
+    product: `{ $id ->
+     *[a4-21] Avery L7160
+      [a4-24] Zweckform 3475
+      [a4-65] Avery L7651
+      [letter-30] Avery 5160
+      [single-62] Brother DK-11209
+      [single-57] Dymo 11354
+      [single-89] Dymo 99012
+    }`,
     column: 'Zusätzlich drucken',
     noColumn: 'Keine Spalte',
     start: 'Bei Etikett beginnen',

@@ -8,6 +8,15 @@ export const t = translator('labels', {
    *[a4] A4
   }, { $count } of { $width } × { $height } mm ({ $product })`,
   singleFormat: 'Label printer, { $width } × { $height } mm ({ $product })',
+  product: `{ $id ->
+   *[a4-21] Avery L7160
+    [a4-24] Zweckform 3475
+    [a4-65] Avery L7651
+    [letter-30] Avery 5160
+    [single-62] Brother DK-11209
+    [single-57] Dymo 11354
+    [single-89] Dymo 99012
+  }`,
   column: 'Also print',
   noColumn: 'No column',
   start: 'Start at label',

@@ -202,7 +202,9 @@
         >
           {t('exportSelected')}
         </Button>{/if}
-      {#if !app.isPhone}<IconButton label={t('printLabels')} data-testid="many-labels" onclick={printLabels}><QrCode /></IconButton>{/if}
+      {#if !app.isPhone}<IconButton label={t('printLabels')} data-testid="many-labels" onclick={printLabels}>
+          <QrCode />
+        </IconButton>{/if}
       <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
       {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
           {t('restoreSelected')}

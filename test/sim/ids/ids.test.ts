@@ -126,8 +126,7 @@ test('LB-8 an id is not given to another record when the move log has dropped it
   const { team, ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
     for (let count = 0; count < 34; count += 1) {
-      await ada.move('ac');
-      await ada.write('c', undefined);
+      await ada.move(`a${String.fromCharCode(0x100 + count)}`);
       await ada.write('a', `record ${count}`);
     }
     await ada.move('ad');

@@ -13,5 +13,5 @@ test('LB-15 labels fill a sheet row by row, from the chosen position', () => {
     ['7.21 15.15', '73.25 15.15'],
   ]);
   assert.deepEqual(corners('letter-30', 1, 0), [['4.76 12.70']]);
-  assert.deepEqual(corners('62x29', 2, 0), [['0.00 0.00'], ['0.00 0.00']]);
+  assert.deepEqual(corners('single-62', 2, 0), [['0.00 0.00'], ['0.00 0.00']]);
 });
