@@ -130,11 +130,15 @@ test('TB-1 the choice of list or table view is remembered on the device', TIMEOU
   await headOf(third).press('Alt+Shift+ArrowRight');
   await soon(async () => assert.deepEqual((await columns()).slice(1, 3), [second, third]));
   await page.keyboard.press('Alt+Shift+ArrowLeft');
+  await soon(async () => assert.deepEqual((await columns()).slice(1, 3), [third, second]));
+  // The team shares the order of the columns, so the other tests need it back.
+  await page.keyboard.press('Control+z');
+  await page.getByText('The change of the column is undone.').waitFor();
   await headOf('Count').click();
   const first = await page.getByTestId('record-name').first().innerText();
   await page.reload();
   await page.getByTestId('record').first().waitFor();
-  assert.deepEqual((await columns()).slice(1, 3), [third, second]);
+  await soon(async () => assert.deepEqual((await columns()).slice(1, 3), [second, third]));
   await soon(async () => assert.equal((await names(page))[0], first));
   await close(opened);
 });

@@ -118,6 +118,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'single features of the window in depth; unit tests cover their state classes',
     files: [
+      'test/e2e/column-editing.test.ts',
       'test/e2e/column-forms.test.ts',
       'test/e2e/cells.test.ts',
       'test/e2e/doctor.test.ts',

@@ -149,7 +149,7 @@
       id="{id}-list"
       role="listbox"
       aria-label={t('suggestions')}
-      tabindex="-1"
+      tabindex="0"
       hidden={completion.suggestions.length === 0}
     >
       {#each completion.suggestions as suggestion, index (index)}

@@ -95,6 +95,7 @@
   }
   span {
     min-width: 0;
+    line-height: 1.1;
     overflow-wrap: anywhere;
   }
   input {
