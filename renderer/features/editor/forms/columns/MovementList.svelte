@@ -28,10 +28,9 @@
   const context = $derived(entry.read?.context);
 
   const refresh = oneAtATime(async () => {
+    const query = { bucket: entry.bucket, key: entry.key, limit: limit + 1 };
     // After a failure the list stays as it is until the next refresh.
-    const answer = await app.client
-      .movements({ bucket: entry.bucket, key: entry.key, limit: limit + 1 })
-      .catch(() => null);
+    const answer = await app.client.movements(query).catch(() => null);
     if (answer !== null) movements = answer.movements;
   });
 
