@@ -144,7 +144,7 @@ test('CO-4 the later of two changes of one property wins', () => {
 
 test('CO-2 hundreds of moves into one gap keep the order', () => {
   const declared = FIELDS.map((column) => ({ column, set: {} }));
-  const moves = Array.from({ length: 301 }, (_, at) => ({ column: FIELDS[1 + (at % 3)] ?? '', after: 'a' }));
+  const moves = Array.from({ length: 301 }, (_, at) => ({ column: FIELDS[at % 3] ?? '', after: 'd' }));
   const draft = new SchemaDraft(changed(new Map(), declared, 1), 2);
   for (const move of moves) {
     draft.change([move]);
