@@ -53,7 +53,7 @@ export class Reminders {
   readonly #shown: Shown;
   readonly #handlers = new Set<() => void>();
   readonly #closers: readonly (() => void)[];
-  /** Read on first use, and again after a schema has changed. */
+  /** Read on first use, and again after a schema or the team has changed. */
   #columns: Promise<readonly ReminderColumn[]> | undefined;
   #buckets: ReadonlySet<string> = new Set();
   #tickWallMs: number;
@@ -78,11 +78,12 @@ export class Reminders {
     this.#closers = [
       clock.every(TICK_MS, () => this.#tick()),
       init.onSchemaChange(() => {
-        this.#columns = undefined;
+        this.#forgetColumns();
         this.#changed();
       }),
       engine.onNotice((notice) => {
-        if (notice.kind === 'members') this.#isChanged ||= this.#buckets.size > 0;
+        // The people may have changed, and a device that has finished joining lists more schemas.
+        if (notice.kind === 'members') this.#forgetColumns();
         else if ('context' in notice && 'by' in notice && this.#buckets.has(notice.bucket)) this.#changed();
       }),
     ];
@@ -171,6 +172,11 @@ export class Reminders {
     );
     this.#columns = reading;
     return reading;
+  }
+
+  #forgetColumns(): void {
+    this.#columns = undefined;
+    this.#isChanged = true;
   }
 
   #team(): readonly MemberId[] {

@@ -1,6 +1,7 @@
 /** Tests reminders on two real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { DueList } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -120,4 +121,12 @@ test('RM-9 two people who press done apart advance the date once', TIMEOUT, asyn
     assert.deepEqual(await read(path('edited')), { ...advanced, room: 2 });
     assert.deepEqual(await read(path('twice')), { service: '2020-03-31', room: 1 });
   });
+});
+
+test('RM-3 a device that joins later lists what is due', TIMEOUT, async () => {
+  await create(path('late'), '{"warranty":"2021-05-05"}');
+  const { invite } = (await ada().ask('POST', '/v1/invites')).json();
+  const cleo = await startMember(join(dir, 'm3'), 'm3', ['--join', invite]);
+  members.push(cleo);
+  await soon(async () => assert.ok((await dueAt(cleo)).includes('late 2021-05-05')));
 });

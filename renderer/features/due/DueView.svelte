@@ -130,6 +130,11 @@
     flex: 1;
     font-size: var(--size-xl);
   }
+  @container (max-width: 26rem) {
+    h1 {
+      flex-basis: 100%;
+    }
+  }
   select {
     max-width: 100%;
     height: var(--control-height);
