@@ -43,7 +43,7 @@ test('RM-17 RM-18 Due appears with the first reminder, and marks dates as done',
   await screenshot(page, 'due-toast');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
 
-  const titles = (group: string) => page.getByTestId(`due-${group}`).getByRole('link').allInnerTexts();
+  const titles = (group: string) => page.getByTestId(`due-${group}`).locator('a strong').allInnerTexts();
   const listed = () => Promise.all(['overdue', 'today', 'coming'].map(titles));
   await soon(async () => assert.deepEqual(await listed(), [['Lathe'], ['Band saw'], ['Compressor']]));
   await page.getByTestId('due-for').selectOption({ label: 'Whole team' });

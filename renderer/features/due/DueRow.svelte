@@ -25,15 +25,15 @@
 </script>
 
 <li class={{ done: done !== undefined }} data-testid="due-row">
-  <div class="what">
-    <a href={hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}>{title}</a>
+  <a href={hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}>
+    <strong>{title}</strong>
     <p>
       {[names.column, placeOf(item), ...(item.person === null ? [] : [visible(item.person)])].join(' · ')}
       {#if item.repeat !== undefined}
         <span class="repeat"><Repeat aria-hidden="true" />{t(item.repeat.unit, { count: item.repeat.every })}</span>
       {/if}
     </p>
-  </div>
+  </a>
   <div class="when">
     <time datetime={item.date}>{names.date}</time>
     <p class={{ late: done === undefined && item.inDays < 0 }} aria-live="polite">
@@ -70,20 +70,18 @@
     padding: var(--space-2) 0;
     border-top: 1px solid var(--line);
   }
-  .what {
+  a {
+    color: var(--text);
+    text-decoration: none;
     overflow-wrap: anywhere;
   }
-  a {
-    display: inline-block;
-    min-height: 1.5rem;
-    color: var(--text);
+  strong {
     font-weight: var(--weight-strong);
-    text-decoration: none;
   }
-  a:hover {
+  a:hover strong {
     text-decoration: underline;
   }
-  .done :is(a, time) {
+  .done :is(strong, time) {
     color: var(--text-muted);
     text-decoration: line-through;
   }
@@ -113,7 +111,7 @@
     li {
       grid-template-columns: minmax(0, 1fr) auto;
     }
-    .what {
+    a {
       grid-column: 1 / -1;
     }
     .when {
