@@ -19,6 +19,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       asked.push(command);
       return Promise.resolve(answer(command));
     },
+    onKeyChange: () => () => undefined,
     onNotice: (handler: (notice: Notice) => void) => {
       listeners.add(handler);
       return () => listeners.delete(handler);
