@@ -22,7 +22,7 @@
   const active = $derived(table.columns[selection.column]?.name ?? NAME_COLUMN);
 
   const load = chunk(() => import('./OpenDialog.svelte'));
-  let OpenDialog = $state.raw<typeof import('./OpenDialog.svelte').default>();
+  let OpenDialog = $state.raw<Awaited<ReturnType<typeof load>>['default']>();
   $effect(() => {
     if (commands.dialog === null || OpenDialog !== undefined) return;
     Promise.resolve(load()).then(

@@ -18,7 +18,8 @@ export async function loadKeyFinder(
     for (const { key } of page.rows) keys.add(key);
     after = page.next;
   } while (after !== undefined && keys.size < ROWS_MAX);
-  const byLowerCase = Map.groupBy(keys, (key) => key.toLowerCase());
+  const byLowerCase = new Map<string, string[]>();
+  for (const key of keys) byLowerCase.set(key.toLowerCase(), [...(byLowerCase.get(key.toLowerCase()) ?? []), key]);
   return (title) => {
     const [only, other] = keys.has(title) ? [title] : (byLowerCase.get(title.toLowerCase()) ?? []);
     return other === undefined ? only : undefined;
