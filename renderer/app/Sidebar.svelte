@@ -211,6 +211,9 @@
       > ul {
         flex: 2;
       }
+      > ul:global(:has(> :nth-child(3))) {
+        flex: 4;
+      }
       :global(.label),
       .search span {
         display: block;

@@ -5,7 +5,7 @@ import { addDays, localDay } from '../../main/reminders/days.ts';
 import { soon } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { pathOf, writeInTurn } from './apart.ts';
-import { assertUsable, close, runCommand } from './browser.ts';
+import { assertUsable, close, goTo, runCommand } from './browser.ts';
 import { PEOPLE, setStage } from './stage.ts';
 import { screenshot, screenshotThemes } from './story.ts';
 
@@ -31,14 +31,36 @@ test('RM-17 RM-18 Due appears with the first reminder, and marks dates as done',
   await page.getByTestId('nav-team').click();
   await page.getByTestId('nav-due').waitFor({ state: 'detached' });
 
-  const reminder = { person: 'who', repeat: { every: 26, unit: 'week' } };
   const columns = [
-    { field: 'service', label: 'Service', kind: 'date', reminder },
+    { field: 'service', label: 'Service', kind: 'date' },
     { field: 'who', label: 'Who', kind: 'person' },
   ];
   await stage.member(1).ask('PUT', '/v1/buckets/Machines/columns', { body: JSON.stringify({ columns }) });
+  await goTo(page, '#/keys/Machines');
+  await page
+    .getByTestId('column')
+    .filter({ hasText: /Service/ })
+    .getByTestId('column-menu')
+    .click();
+  await page.getByTestId('column-edit').click();
+  await page.getByLabel('Remind of this date').check();
+  await page.getByLabel('Who is reminded').selectOption({ label: 'The person in “Who”' });
+  await page.getByLabel('Days before').fill('3');
+  await page.getByLabel('Repeat', { exact: true }).check();
+  await page.getByLabel('Every', { exact: true }).fill('26');
+  await page.getByLabel('Unit').selectOption({ label: 'weeks' });
+  await screenshotThemes(page, 'reminder-fields');
+  await assertUsable(page, 'the fields of a reminder');
+  await page.getByTestId('column-save').click();
   const count = page.getByTestId('nav-due-count');
   await count.filter({ hasText: '2' }).waitFor();
+  await soon(async () =>
+    assert.deepEqual((await stage.member(1).ask('GET', '/v1/buckets/Machines/columns')).json().columns[0].reminder, {
+      person: 'who',
+      daysBefore: 3,
+      repeat: { every: 26, unit: 'week' },
+    }),
+  );
   await page.getByText('Lathe: Service, 12 days overdue; Band saw: Service, due today').waitFor();
   await screenshot(page, 'due-toast');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
