@@ -47,7 +47,7 @@ function assertStored(part: number, field: string, value: unknown): Promise<void
   });
 }
 
-test('TB-44 a British date is read as 3 April, and a word among amounts is kept and marked', TIMEOUT, async () => {
+test('TB-44 a British date is read as 3 April, and a word among numbers is kept and marked', TIMEOUT, async () => {
   const context = await stage.browser.newContext({ locale: 'en-GB', viewport: { width: 1440, height: 800 } });
   const page = await context.newPage();
   await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
@@ -64,6 +64,14 @@ test('TB-44 a British date is read as 3 April, and a word among amounts is kept 
   await screenshotThemes(page, 'cells-date');
   await page.keyboard.press('Enter');
   await assertStored(3, 'due', '2027-05-06');
+  await cell(page, 3, 'due').dblclick();
+  await page.getByTestId('cell-calendar').click();
+  await page.locator('[data-testid=cell-day]:open').waitFor({ state: 'attached' });
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await soon(async () => assert.equal(await page.getByTestId('cell-editor').inputValue(), '2027-05-07'));
+  await page.keyboard.press('Enter');
+  await assertStored(3, 'due', '2027-05-07');
 
   await cell(page, 2, 'stock').click({ position: { x: 100, y: 10 } });
   await page.keyboard.type('twelve\n');
@@ -96,6 +104,32 @@ test('TB-45 a picker edits choices and links, links open, and a formula names it
   await cell(page, 4, 'manual').getByTestId('cell-file').click();
   await page.waitForURL(/manual\.txt$/);
   await close(opened);
+});
+
+test('TB-46 the keyboard copies a formula’s result into an amount', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/parts');
+  const { page } = opened;
+  await cell(page, 8, 'each').getByText('£1.25').click();
+  await page.keyboard.press('Control+c');
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Control+v');
+  await assertStored(8, 'price', 1.25);
+  await page.keyboard.press('Shift+ArrowUp');
+  await page.getByTestId('many-count').getByText('£13.75').waitFor();
+  await close(opened);
+});
+
+test('TB-50 a touch screen always shows the buttons of a count', TIMEOUT, async () => {
+  const context = await stage.browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+  const page = await context.newPage();
+  await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
+  const take = cell(page, 10, 'stock').getByTestId('count-take');
+  assert.equal(await take.evaluate((button) => getComputedStyle(button).opacity), '1');
+  await take.tap();
+  await take.tap();
+  await assertStored(10, 'stock', 8);
+  await screenshotThemes(page, 'cells-touch');
+  await context.close();
 });
 
 test('TB-47 text from an input method arrives in the active cell', TIMEOUT, async () => {

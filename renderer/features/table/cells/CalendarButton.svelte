@@ -46,14 +46,16 @@
     opacity: 0;
     pointer-events: none;
   }
+  /* The button stands beside the cell, which is only as wide as a date. */
   button {
     position: absolute;
-    inset: 2px 2px 2px auto;
+    inset: 0 auto 0 100%;
     display: grid;
     place-items: center;
-    width: calc(var(--row-height) - 5px);
+    width: var(--row-height);
     padding: 0;
-    border: 0;
+    border: 1px solid var(--line-strong);
+    border-radius: 0 var(--radius-m) var(--radius-m) 0;
     background: var(--surface-raised);
     color: var(--text-muted);
     cursor: pointer;
