@@ -120,7 +120,11 @@ test('TB-46 the keyboard copies a formula’s result into an amount', TIMEOUT, a
 });
 
 test('TB-50 a touch screen always shows the buttons of a count', TIMEOUT, async () => {
-  const context = await stage.browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+  const context = await stage.browser.newContext({
+    hasTouch: true,
+    isMobile: true,
+    viewport: { width: 390, height: 844 },
+  });
   const page = await context.newPage();
   await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
   const take = cell(page, 10, 'stock').getByTestId('count-take');

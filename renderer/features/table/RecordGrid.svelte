@@ -137,6 +137,17 @@
   $effect(() => (takesText && scroller !== undefined ? inputMethod.attach(scroller) : undefined));
   $effect(() => void (editing.typed === null && inputMethod.reset()));
 
+  function onClipboard(event: ClipboardEvent): void {
+    const command = event.type === 'copy' || event.type === 'cut' ? event.type : 'paste';
+    if (records[command](event.clipboardData)) event.preventDefault();
+  }
+
+  /** A grid with an `EditContext` has no caret, so the browser sends its clipboard events to the body. */
+  function onBodyClipboard(event: ClipboardEvent): void {
+    const isOutside = event.target instanceof Node && scroller?.contains(event.target) === false;
+    if (isOutside && document.activeElement === scroller) onClipboard(event);
+  }
+
   /** Composed text is saved when the focus leaves, as typed text is. */
   function onblur({ relatedTarget }: FocusEvent): void {
     const staysInCell = relatedTarget instanceof Node && activeCell()?.contains(relatedTarget) === true;
@@ -259,6 +270,8 @@
   });
 </script>
 
+<svelte:body oncopy={onBodyClipboard} oncut={onBodyClipboard} onpaste={onBodyClipboard} />
+
 <KeyMenu items={menu} onPick={selectForMenu} onLeave={() => scroller?.focus()}>
   <!-- svelte-ignore a11y_interactive_supports_focus -->
   <div
@@ -280,9 +293,9 @@
     {onmousemove}
     {onclick}
     {ondblclick}
-    oncopy={(event) => records.copy(event.clipboardData) && event.preventDefault()}
-    oncut={(event) => records.cut(event.clipboardData) && event.preventDefault()}
-    onpaste={(event) => records.paste(event.clipboardData) && event.preventDefault()}
+    oncopy={onClipboard}
+    oncut={onClipboard}
+    onpaste={onClipboard}
   >
     <div class="sheet" contenteditable="false" style:width={`calc(${tracks.join(' + ')})`}>
       <TableHead {table} {folder} />
