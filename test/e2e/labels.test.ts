@@ -33,7 +33,6 @@ function ringleaf(...args: string[]): readonly [status: number | null, output: s
 
 async function openTable(): Promise<OpenWindow> {
   const opened = await stage.open('#/keys/tools');
-  await opened.page.getByTestId('show-table').click();
   await opened.page.getByTestId('record').first().waitFor();
   return opened;
 }
