@@ -142,7 +142,7 @@
       {@attach syncText(held?.typed ?? remoteText ?? ownText)}
       readonly={readOnly}
       oninput={(event) => writeLine(event.currentTarget.value)}
-      onpaste={isNumeric ? pasteOwnCells : undefined}
+      onpaste={isNumeric && column === undefined ? pasteOwnCells : undefined}
     />
     {#if kind.control === 'calendar' && !readOnly}
       <input

@@ -6,7 +6,6 @@
   import { visible } from '../../../../../main/shared/visible.ts';
   import { messageOf } from '../../../../client/client.ts';
   import Button from '../../../../ui/Button.svelte';
-  import { pasteOwnCells } from '../../../../ui/clipboard-cells.ts';
   import { notify } from '../../../../ui/notices.ts';
   import { undoCommandOf } from '../../../../ui/undo-command.ts';
   import type { Form } from '../../form.svelte.ts';
@@ -106,7 +105,6 @@
       {@attach syncText(typed ?? held?.typed ?? text)}
       oninput={(event) => oninput(event.currentTarget.value)}
       onblur={takeStock}
-      onpaste={pasteOwnCells}
       {onkeydown}
     />
     <Button
