@@ -145,6 +145,13 @@
     onblur={() => (moved = -1)}></textarea>
   <FormulaResult id="{id}-result" {text} {preview} {column} name={sample?.key} />
   <div class="panel">
+    <p id="{id}-help" class="help" aria-live="polite" data-testid="formula-help">
+      {#if described !== undefined}
+        <code translate="no">{signatureOf(described)}</code> {t(`about${described}`)}
+      {:else}
+        {highlighted?.column?.kind === 'link' ? t('linkHelp') : t('help')}
+      {/if}
+    </p>
     <ul
       id="{id}-list"
       role="listbox"
@@ -169,13 +176,6 @@
       {/each}
     </ul>
     {#if completion.suggestions.length === 0}<p class="none">{t('noSuggestion')}</p>{/if}
-    <p id="{id}-help" class="help" aria-live="polite" data-testid="formula-help">
-      {#if described !== undefined}
-        <code translate="no">{signatureOf(described)}</code> {t(`about${described}`)}
-      {:else}
-        {highlighted?.column?.kind === 'link' ? t('linkHelp') : t('help')}
-      {/if}
-    </p>
   </div>
 </div>
 
@@ -254,7 +254,8 @@
     padding: var(--space-2) var(--space-3);
   }
   .help {
-    min-height: calc(2lh + 2 * var(--space-2));
+    min-height: calc(2lh + 2 * var(--space-1));
+    padding-block: var(--space-1);
     background: var(--bg-sunken);
   }
 </style>
