@@ -16,7 +16,7 @@ import { type TrayAction, trayModel } from './tray-model.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 import { translate } from '../shared/i18n/translator.ts';
-import { reminderText } from '../shared/messages/due.ts';
+import { reminderText } from '../shared/due-text.ts';
 import { applyLanguage } from './language.ts';
 import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Check, Repeat, Undo2 } from '@lucide/svelte';
   import { titleOf } from '../../../main/shared/links/targets.ts';
-  import { whenText } from '../../../main/shared/messages/due.ts';
+  import { whenText } from '../../../main/shared/due-text.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { placeOf } from '../../client/key-place.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -1,6 +1,6 @@
 /** Shows new reminders as a toast in a browser, where there is no desktop app to notify. */
 import { toast } from 'svelte-sonner';
-import { reminderText } from '../../../main/shared/messages/due.ts';
+import { reminderText } from '../../../main/shared/due-text.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
