@@ -142,7 +142,7 @@
     left: 0;
     z-index: 3;
     width: max-content;
-    max-width: min(18rem, 50cqi);
+    max-width: min(18rem, var(--visible-width) / 2);
     padding: var(--space-1) var(--space-2);
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-m);

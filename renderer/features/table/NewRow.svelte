@@ -97,7 +97,7 @@
     gap: 0 var(--space-3);
     align-items: center;
     width: max-content;
-    max-width: 100cqi;
+    max-width: var(--visible-width);
   }
   input {
     width: 14rem;

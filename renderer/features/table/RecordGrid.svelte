@@ -38,6 +38,8 @@
   const hasNoMatches = $derived(table.shown.length === 0 && table.rows.length > 0);
   const lines = $derived(linesOf(table.shown, table.groups));
   const isGrouped = $derived(table.groups.length > 0);
+  /** Container query units would do without measuring, but they double the cost of a scrolling frame's layout. */
+  let visiblePx = $state(0);
   let newName = $state<HTMLInputElement>();
 
   /** Touch screens get taller rows. */
@@ -46,7 +48,7 @@
   /** The sticky name column takes at most half the width, which leaves room for the other columns to scroll. */
   const tracks = $derived(
     table.columns.map(({ widthPx }, at) =>
-      at === 0 && table.columns.length > 1 ? `min(${widthPx}px, 50cqi)` : `${widthPx}px`,
+      at === 0 && table.columns.length > 1 ? `min(${widthPx}px, var(--visible-width) / 2)` : `${widthPx}px`,
     ),
   );
   const idOf = (index: number, column: number): string => `${uid}-${index}-${column}`;
@@ -276,6 +278,7 @@
   <!-- svelte-ignore a11y_interactive_supports_focus -->
   <div
     bind:this={scroller}
+    bind:clientWidth={visiblePx}
     class={['grid', { bare: hasNoMatches }]}
     role="grid"
     tabindex="0"
@@ -285,6 +288,7 @@
     aria-colcount={table.columns.length}
     aria-activedescendant={mark.index < 0 ? undefined : idOf(mark.index, mark.column)}
     style:--row-height={`${ROW_PX}px`}
+    style:--visible-width={visiblePx === 0 ? '100vw' : `${visiblePx}px`}
     style:--columns={tracks.join(' ')}
     data-testid="table-grid"
     {onkeydown}
@@ -372,8 +376,6 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
-    /* Makes `cqi` units relative to the visible width. */
-    container-type: inline-size;
     scroll-padding-bottom: var(--row-height);
     overflow-anchor: none;
     contain: strict;

@@ -173,6 +173,10 @@
     white-space: nowrap;
     cursor: default;
   }
+  /* The browser can then reuse a cell's painting while the table scrolls. Only the active cell may overflow. */
+  .cell:not(.active) {
+    contain: paint;
+  }
   .active {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
