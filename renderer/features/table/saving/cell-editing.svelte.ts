@@ -80,7 +80,7 @@ export class CellEditing {
   constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
     this.#table = table;
     this.#selection = mark;
-    this.#writes = new CellWrites(ports, table.bucket);
+    this.#writes = new CellWrites(ports, table.bucket, (row) => this.#rebaseOpenCell(row));
     this.#onNotice = ports.onNotice;
   }
 
@@ -426,6 +426,16 @@ export class CellEditing {
       const kind = kindIn(this.#table, column);
       return rows.map((row) => ({ row, column, kind, typed }));
     });
+  }
+
+  /**
+   * A cell that was opened during an addition shows the sum, but has the context from before it. Saving with that
+   * context would apply the addition again.
+   */
+  #rebaseOpenCell(saved: TableRow): void {
+    const cell = this.#cell;
+    if (cell?.seen.key === saved.key && writtenIn(saved, cell.column) === writtenIn(cell.seen, cell.column))
+      this.#cell = { ...cell, seen: saved };
   }
 
   #change(change: FieldChange): void {

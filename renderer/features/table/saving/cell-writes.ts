@@ -31,12 +31,15 @@ const CONCURRENT_RECORDS_MAX = 8;
 export class CellWrites {
   readonly #ports: CellPorts;
   readonly #bucket: string;
+  readonly #onAdded: ((row: TableRow) => void) | undefined;
   /** The records that have pending writes, by key. */
   readonly #records = new Map<string, { readonly queue: SaveQueue; lastSaved?: TableRow }>();
   readonly #waitingForSlot: (() => void)[] = [];
   #freeSlots = CONCURRENT_RECORDS_MAX;
 
-  constructor(ports: CellPorts, bucket: string) {
+  /** @param onAdded Called with the record after each addition. */
+  constructor(ports: CellPorts, bucket: string, onAdded?: (row: TableRow) => void) {
+    this.#onAdded = onAdded;
     this.#ports = ports;
     this.#bucket = bucket;
   }
@@ -64,6 +67,7 @@ export class CellWrites {
       for (let addition = next(); addition !== undefined; addition = next()) {
         row = await addToField(this.#ports, { bucket: this.#bucket, key }, column, addition);
         onSaved(row);
+        if (row !== undefined) this.#onAdded?.(row);
       }
       return row && { row, columns: [column] };
     });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { soon } from '../../../../../cluster/member-harness.ts';
 import { declaredTable } from './declared-table.ts';
 
@@ -80,6 +81,17 @@ test('TB-51 a typed number replaces an addition that was not saved', async () =>
   editing.retry();
   await settled();
   assert.deepEqual(counts(), [20, 20]);
+});
+
+test('TB-51 a number typed during an addition is based on that addition', async () => {
+  const { editing, member, counts, settled } = await stock();
+  editing.addToCount(-1);
+  editing.begin('50');
+  await soon(async () => assert.equal(counts()[1], 9));
+  await setImmediate();
+  editing.commit();
+  await settled();
+  assert.deepEqual(member.contexts, ['{"n":9}']);
 });
 
 test('TB-52 a refused addition is taken back with its reason, and leaves nothing to undo', async () => {

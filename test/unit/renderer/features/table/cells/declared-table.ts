@@ -22,18 +22,21 @@ export async function declaredTable(
   const member = {
     /** Thrown before a patch is applied. */
     refusal: undefined as Error | undefined,
+    /** The context on which each typed value was based. A patch answers with the record's text as its context. */
+    contexts: [] as string[],
     /** Awaited after a patch is applied. */
     answer: (): Promise<void> => Promise.resolve(),
   };
-  const patch = async ({ key, fields, add = [], writeId }: Params<'patch'>): Promise<PatchResult> => {
+  const patch = async ({ key, fields, add = [], writeId, seen }: Params<'patch'>): Promise<PatchResult> => {
     if (member.refusal !== undefined) throw member.refusal;
+    if (seen !== undefined) member.contexts.push(seen.context);
     for (const { field, to } of fields) set(key, field, to ?? undefined);
     for (const { field, amount } of writeIds.has(writeId) ? [] : add)
       set(key, field, String(Number(stored(key)[field] ?? 0) + Number(amount)));
     writeIds.add(writeId);
     const text = texts.get(key) ?? null;
     await member.answer();
-    return { applied: [...fields, ...add].map(({ field }) => field), text, context: '' };
+    return { applied: [...fields, ...add].map(({ field }) => field), text, context: text ?? '' };
   };
   const rows = ({ only = [...texts.keys()] }: Params<'rows'>) =>
     Promise.resolve({
