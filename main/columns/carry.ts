@@ -1,8 +1,7 @@
 /** Plans how the columns and views of buckets follow a move of all their keys. */
-import type { MoveItem, SchemaChange, TableSchema } from '../contract/index.ts';
-import { executeWithRetry } from '../engine/backoff.ts';
-import { expect } from '../engine/outcomes.ts';
+import type { KeyName, MoveItem, SchemaChange, TableSchema } from '../contract/index.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../shared/columns/changes.ts';
+import { isEmpty, storedFields } from './contents.ts';
 import { changeSchema, listSchemas, type SchemaEngine } from './schemas.ts';
 
 export interface BucketChanges {
@@ -21,32 +20,66 @@ interface Carried {
   readonly to: string;
   /** No key has stayed behind. */
   readonly isEmptied: boolean;
+  /** The source's schema, without the columns that would cover a field of the target's other records. */
+  readonly schema: TableSchema;
+  /** Present if the target had no keys: the fields of its records that its earlier columns would cover. */
+  readonly covered?: ReadonlySet<string>;
+}
+
+export interface Moved {
+  readonly items: readonly MoveItem[];
+  /** The keys that have moved. */
+  readonly keys: readonly { readonly from: KeyName; readonly to: KeyName }[];
+  /** The result of `findEmptyTargets` before the move. */
+  readonly emptyTargets: readonly string[];
+}
+
+/** Lists the buckets that have no keys, and into which a whole bucket is to move. */
+export async function findEmptyTargets(engine: SchemaEngine, items: readonly MoveItem[]): Promise<readonly string[]> {
+  const empty: string[] = [];
+  for (const bucket of new Set(items.filter(isWhole).map(({ to }) => to.bucket)))
+    if (await isEmpty(engine, bucket)) empty.push(bucket);
+  return empty;
 }
 
 /**
- * The target gains the columns and views that it lacks. If the source is empty now, it loses its own, and link columns
- * that name it name the target.
- * @param moved The buckets that at least one key has left.
+ * The target gains the columns and views that it lacks. If it had no keys, those of the source also replace its own. If
+ * the source is empty now, it loses its own, and link columns that name it name the target.
  */
-export async function planCarry(
-  engine: SchemaEngine,
-  items: readonly MoveItem[],
-  moved: ReadonlySet<string>,
-): Promise<CarryPlan> {
-  const whole = items.filter(
-    ({ from, to, folder }) => folder === true && from.key === '' && from.bucket !== to.bucket && moved.has(from.bucket),
-  );
+export async function planCarry(engine: SchemaEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
+  const left = new Set(keys.map(({ from }) => from.bucket));
+  const whole = items.filter((item) => isWhole(item) && left.has(item.from.bucket));
   if (whole.length === 0) return { steps: [], undo: [] };
-  const carried: Carried[] = [];
-  for (const { from, to } of whole)
-    carried.push({ from: from.bucket, to: to.bucket, isEmptied: await isEmpty(engine, from.bucket) });
   const before = new Map((await listSchemas(engine)).map(({ bucket, schema }) => [bucket, schema]));
+  const carried: Carried[] = [];
+  for (const item of whole) {
+    const [from, to] = [item.from.bucket, item.to.bucket];
+    const [source, target] = [before.get(from) ?? EMPTY_SCHEMA, before.get(to) ?? EMPTY_SCHEMA];
+    const arrived = new Set(
+      keys.filter((one) => one.from.bucket === from && one.to.bucket === to).map((one) => one.to.key),
+    );
+    const foreign = await storedFields(engine, to, coveringFields(source), (key) => !arrived.has(key));
+    carried.push({
+      from,
+      to,
+      isEmptied: await isEmpty(engine, from),
+      schema: { ...source, columns: source.columns.filter(({ field }) => !foreign.has(field)) },
+      ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
+    });
+  }
   const { steps, undo } = plan(before, carried);
   const linked = new Set([...before.values()].flatMap(({ columns }) => columns.map(({ folder }) => folder)));
   const isRename =
     items.length === 1 &&
     whole.every(({ to }) => to.key === '') &&
-    carried.every(({ to, isEmptied }) => isEmptied && !before.has(to) && !linked.has(to));
+    carried.every(
+      ({ from, to, isEmptied, schema }) =>
+        isEmptied &&
+        emptyTargets.includes(to) &&
+        schema.columns.length === (before.get(from) ?? EMPTY_SCHEMA).columns.length &&
+        !before.has(to) &&
+        !linked.has(to),
+    );
   return isRename ? { steps } : { steps, undo };
 }
 
@@ -68,7 +101,13 @@ function plan(before: ReadonlyMap<string, TableSchema>, carried: readonly Carrie
     steps.push({ bucket, changes });
     undo.unshift({ bucket, changes: applied.undo });
   };
-  for (const { from, to } of carried) change(to, (target) => additions(before.get(from) ?? EMPTY_SCHEMA, target));
+  const filled = new Set<string>();
+  for (const { to, schema, covered } of carried) {
+    change(to, (target) =>
+      covered === undefined || filled.has(to) ? additions(schema, target) : replacements(schema, target, covered),
+    );
+    filled.add(to);
+  }
   const renamed = new Map(carried.filter(({ isEmptied }) => isEmptied).map(({ from, to }) => [from, to]));
   for (const from of renamed.keys())
     change(from, ({ columns, views }) => [
@@ -100,14 +139,25 @@ function additions(source: TableSchema, target: TableSchema): SchemaChange[] {
   ];
 }
 
-async function isEmpty(engine: SchemaEngine, bucket: string): Promise<boolean> {
-  let after: string | undefined;
-  do {
-    // A page of deleted keys has no entries.
-    const list = { kind: 'list', bucket, prefix: '', limit: 1_000, ...(after !== undefined && { after }) } as const;
-    const page = expect(await executeWithRetry(engine, list), 'listed');
-    if (page.entries.length > 0) return false;
-    after = page.next;
-  } while (after !== undefined);
-  return true;
+/** The source's columns and views replace those that both have. The target's other columns follow, unless `covered`. */
+function replacements(source: TableSchema, target: TableSchema, covered: ReadonlySet<string>): SchemaChange[] {
+  const fields = source.columns.map(({ field }) => field);
+  const removals = [
+    ...[...fields, ...covered].map((column) => ({ column, remove: true }) as const),
+    ...source.views.map(({ id }) => ({ view: id, remove: true }) as const),
+  ];
+  return [
+    ...removals,
+    ...additions(source, applyChanges(target, removals).schema),
+    ...fields.map((column, at) => ({ column, after: fields[at - 1] ?? null })),
+  ];
+}
+
+/** The fields whose stored values a table does not show. */
+function coveringFields({ columns }: TableSchema): readonly string[] {
+  return columns.filter(({ deleted, kind }) => deleted === true || kind === 'formula').map(({ field }) => field);
+}
+
+function isWhole({ from, to, folder }: MoveItem): boolean {
+  return folder === true && from.key === '' && from.bucket !== to.bucket;
 }

@@ -1,6 +1,6 @@
 /** Runs one job: its steps, several at a time, and then the rewriting of links. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { carry, planCarry, type CarryPlan } from '../columns/carry.ts';
+import { carry, planCarry, type CarryPlan, type Moved } from '../columns/carry.ts';
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../contract/api-error.ts';
 import type { Job, JobFailure, MoveItem } from '../contract/index.ts';
@@ -55,7 +55,7 @@ export class JobRun {
   }
 
   get job(): Job {
-    const { startedAt: _, steps, relink: __, schemas: ___, ...request } = this.record;
+    const { startedAt: _, steps, relink: __, schemas: ___, emptyTargets: ____, ...request } = this.record;
     // An attachment that cannot move stays where it is, and the note's links lead there.
     const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
     return {
@@ -154,8 +154,8 @@ export class JobRun {
   /** A refusal leaves the schema with the source, and does not keep the job's links from being rewritten. */
   async #carrySchemas(items: readonly MoveItem[]): Promise<void> {
     const { engine, journal, log } = this.#init;
-    const moved = new Set([...this.done.keys()].map(({ from }) => from.bucket));
-    const schemas = (this.schemas ??= await planCarry(engine, items, moved));
+    const { emptyTargets = [] } = this.record;
+    const schemas = (this.schemas ??= await planCarry(engine, { items, keys: this.#moves(), emptyTargets }));
     if (schemas.steps.length === 0) return;
     await journal.save({ ...this.record, schemas });
     await carry(engine, schemas.steps).catch((error: unknown) => {
@@ -164,10 +164,14 @@ export class JobRun {
     });
   }
 
+  #moves(): Moved['keys'] {
+    return [...this.done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
+  }
+
   async #relink(): Promise<void> {
     const { ports, links, journal, closing, onChange } = this.#init;
     const { schemas } = this;
-    const moves = [...this.done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
+    const moves = this.#moves();
     const plan = this.record.relink ?? (await links.planRelink(moves));
     // A plan made after some links were rewritten could rewrite them again.
     if (plan.sources.length > 0)

@@ -1,6 +1,7 @@
 /** Starts, resumes, stops and reverts the jobs of a member. */
 import { randomBytes } from 'node:crypto';
 import type { Store } from '../../p2p/index.ts';
+import { findEmptyTargets } from '../columns/carry.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { DeletionItem, Job, JobRequest, MoveItem } from '../contract/index.ts';
 import type { Engine, Log } from '../engine/engine.ts';
@@ -68,7 +69,7 @@ export class Jobs {
     const isMissing =
       steps.length === 1 && only !== undefined && !(await ports.keys.read(only.from)).siblings.some(isLive);
     if (!isMissing) await prepareBuckets(engine, items);
-    const run = await this.#start({ kind: 'move', items }, steps);
+    const run = await this.#start({ kind: 'move', items, emptyTargets: await findEmptyTargets(engine, items) }, steps);
     return items.length === 1 && items[0]?.folder !== true ? this.resultOf(run.record.id) : run.job;
   }
 
@@ -122,7 +123,7 @@ export class Jobs {
   }
 
   async #start(
-    request: JobRequest & Pick<JobRecord, 'undoes' | 'schemas'>,
+    request: JobRequest & Pick<JobRecord, 'undoes' | 'schemas' | 'emptyTargets'>,
     steps: readonly JobStep[],
     id = newId(),
   ): Promise<JobRun> {

@@ -20,6 +20,8 @@ export type JobRecord = JobRequest & {
   readonly startedAt: number;
   readonly steps: readonly JobStep[];
   readonly undoes?: string;
+  /** The target buckets that had no keys when the job started. */
+  readonly emptyTargets?: readonly string[];
   /** The changes of columns and views. They are planned once the keys have moved, or by the job that this one undoes. */
   readonly schemas?: CarryPlan;
   /** Present once the keys have moved. `steps` then lists only those that did. */

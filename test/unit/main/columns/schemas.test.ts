@@ -138,3 +138,44 @@ test('CO-10 a bucket in which a key stays behind keeps its schema', async () => 
   assert.equal((await move('half', 'full')).failures.length, 1);
   assert.deepEqual([await fieldsOf('half'), await fieldsOf('full')], [['x'], ['x']]);
 });
+
+test('CO-10 a bucket without keys takes the columns of the bucket that moves into it, and the undo restores both', async () => {
+  await change(
+    'machines',
+    ...['old', 'qty', 'service'].map((column) => ({ column, set: { hidden: true } })),
+    { column: 'notes', set: { deleted: true } },
+    { view: 'v', set: { name: 'Old', search: 'x' } },
+  );
+  await putRecord(member, 'machines', 'lathe', {});
+  const name = { bucket: 'machines', key: 'lathe' };
+  await member.call('delete', { ...name, context: (await member.call('get', name)).context });
+  await putRecord(member, 'm2', 'lathe', { service: '2020-01-01', qty: 3, notes: 'keep' });
+  await change(
+    'm2',
+    { column: 'service', set: { kind: 'date', reminder: {} } },
+    { column: 'qty', set: { kind: 'count' } },
+    { view: 'v', set: { name: 'New' } },
+  );
+  const [source, target] = [await schemaOf('m2'), await schemaOf('machines')];
+  const { job } = await move('m2', 'machines');
+  assert.deepEqual(await schemaOf('machines'), { ...source, columns: [...source.columns, target.columns[0]] });
+  assert.equal('emptyTargets' in (await member.call('awaitJob', { id: job })), false);
+  await undo(job);
+  assert.deepEqual([await schemaOf('m2'), await schemaOf('machines')], [source, target]);
+});
+
+test('CO-10 a deleted or formula column does not follow a move if it would cover a field of the target', async () => {
+  await putRecord(member, 'own', 'x', { notes: 'keep', total: 99, a: 2 });
+  await putRecord(member, 'coming', 'y', { a: 1, gone: 1 });
+  await change(
+    'coming',
+    { column: 'a', set: { kind: 'number' } },
+    ...['notes', 'gone'].map((column) => ({ column, set: { deleted: true } })),
+    ...['total', 'twice'].map((column) => ({ column, set: { kind: 'formula', formula: 'a * 2' } }) as const),
+  );
+  const source = await schemaOf('coming');
+  const { job } = await move('coming', 'own');
+  assert.deepEqual(await fieldsOf('own'), ['a', 'gone', 'twice']);
+  await undo(job);
+  assert.deepEqual([await schemaOf('coming'), await fieldsOf('own')], [source, []]);
+});
