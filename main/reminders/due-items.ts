@@ -2,7 +2,7 @@
 import type { DueItem, Reminder, TableSchema } from '../contract/index.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import { addDays, daysBetween, isDay } from './days.ts';
-import { doneState, stateField } from './state-field.ts';
+import { DONE, stateField } from './state-field.ts';
 
 export interface ReminderColumn extends Reminder {
   readonly bucket: string;
@@ -50,12 +50,13 @@ export async function dueItems(
       bucket,
       field,
       until: addDays(today, Math.max(days, daysBefore)),
-      fields: [stateField(field), ...(personField === undefined ? [] : [personField])],
+      fields: personField === undefined ? [] : [personField],
+      ...(repeat === undefined && { unless: { field: stateField(field), prefix: DONE } }),
     });
     const found = new Map<string, Derived>();
     for (const { key, day, texts } of rows) {
-      const [state, name] = texts;
-      if (!isDay(day) || (repeat === undefined && state === doneState(day))) continue;
+      const [name] = texts;
+      if (!isDay(day)) continue;
       const person = (name === undefined ? undefined : known.get(folded(name))) ?? null;
       const inDays = daysBetween(today, day);
       // Siblings may agree on the date and name different people. Each of them is reminded.

@@ -1,6 +1,6 @@
 /**
- * Answers what is due, and decides when this device notifies. A write only sets a flag; the dates come from the search
- * index on request.
+ * Answers what is due, and decides when this device notifies. A write only sets a flag. The next tick asks the search
+ * index whether a date, a state or a person has changed, and the dates come from the index on request.
  *
  * No timer is set for a date. A tick compares the day with that of the previous tick, which covers midnight, sleep and
  * a clock that was set.
@@ -17,7 +17,7 @@ export interface RemindersInit extends ShownPorts {
   readonly engine: Pick<Engine, 'onNotice' | 'members' | 'personOf'>;
   readonly self: MemberId;
   /** Opens the index, which a team without reminders does not need. */
-  readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated'>;
+  readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'takeDatedChange'>;
   readonly listSchemas: () => Promise<readonly { readonly bucket: string; readonly schema: TableSchema }[]>;
   readonly onSchemaChange: (handler: () => void) => () => void;
   /** Whether this device stores every key of the bucket. */
@@ -59,6 +59,9 @@ export class Reminders {
   #tickWallMs: number;
   #today: string;
   #isChanged = false;
+  /** A bucket with a reminder was written to since the index was last asked for changes. */
+  #isWritten = false;
+  #isChecking = false;
   #changedMs = Number.NEGATIVE_INFINITY;
   #wokeMs: number;
   #notifiedMs = Number.NEGATIVE_INFINITY;
@@ -79,12 +82,12 @@ export class Reminders {
       clock.every(TICK_MS, () => this.#tick()),
       init.onSchemaChange(() => {
         this.#forgetColumns();
-        this.#changed();
+        this.#changedMs = clock.nowMs();
       }),
       engine.onNotice((notice) => {
         // The people may have changed, and a device that has finished joining lists more schemas.
         if (notice.kind === 'members') this.#forgetColumns();
-        else if ('context' in notice && 'by' in notice && this.#buckets.has(notice.bucket)) this.#changed();
+        else if ('context' in notice && 'by' in notice && this.#buckets.has(notice.bucket)) this.#noteWrite();
       }),
     ];
   }
@@ -183,13 +186,34 @@ export class Reminders {
     return this.#init.engine.members().flatMap(({ record }) => (isActive(record.status) ? [record.member] : []));
   }
 
-  #changed(): void {
-    this.#isChanged = true;
+  #noteWrite(): void {
+    this.#isWritten = true;
     this.#changedMs = this.#init.clock.nowMs();
   }
 
   #tick(): void {
     this.#noteGap();
+    if (this.#isChecking) return;
+    if (this.#isWritten) void this.#checkWrites().then(() => this.#announce());
+    else this.#announce();
+  }
+
+  async #checkWrites(): Promise<void> {
+    this.#isWritten = false;
+    this.#isChecking = true;
+    try {
+      const { catchUp, takeDatedChange } = this.#init.index();
+      if (!(await catchUp(INDEX_WAIT_MS))) this.#isWritten = true;
+      if (await takeDatedChange()) this.#isChanged = true;
+    } catch {
+      // The queries that follow the event report the index's error.
+      this.#isChanged = true;
+    } finally {
+      this.#isChecking = false;
+    }
+  }
+
+  #announce(): void {
     if (this.#needsPrompt && this.#mayNotify()) this.#needsPrompt = false;
     else if (!this.#isChanged) return;
     this.#isChanged = false;

@@ -9,6 +9,7 @@
  */
 import { clamped, isNominal } from './days.ts';
 
+export const DONE = 'done ';
 const NOMINAL = 'nominal ';
 
 export function stateField(field: string): string {
@@ -16,7 +17,7 @@ export function stateField(field: string): string {
 }
 
 export function doneState(date: string): string {
-  return `done ${date}`;
+  return DONE + date;
 }
 
 /** Returns `undefined` if the day exists, and so needs no state. */

@@ -22,8 +22,13 @@ const ISO_DAY = /^\d{4}-\d{2}-\d{2}$/;
 /** Spares parsing the records that have no date. */
 const QUOTED_DAY = /"\d{4}-\d{2}-\d{2}"/;
 
+type Texts = readonly (readonly [field: string, text: string])[];
+
 export class DateTables {
   readonly #sql: Sql;
+  /** By bucket and date field, the other fields that the latest query asked for. */
+  readonly #watched = new Map<string, Map<string, readonly string[]>>();
+  #isChanged = false;
 
   constructor(sql: Sql) {
     this.#sql = sql;
@@ -47,21 +52,52 @@ export class DateTables {
     for (const table of ['dates', 'dated']) run(`DELETE FROM ${table} WHERE id = ?`, id);
   }
 
-  find({ bucket, field, until, fields }: DateQuery): readonly DatedRow[] {
+  /** Compares a key's rows with its new values in the watched fields. Call it before `forget`. */
+  noteChange(bucket: string, id: number | undefined, values: readonly Value[]): void {
+    const watched = this.#watched.get(bucket);
+    if (watched === undefined || this.#isChanged) return;
+    const rows = this.#sql.all<{ readonly json: string }>('SELECT json FROM dated WHERE id = ?', id ?? null);
+    const before = rows.map(({ json }) => JSON.parse(json) as Texts);
+    this.#isChanged = watchedIn(before, watched) !== watchedIn(values.map(shortTextsOf), watched);
+  }
+
+  takeChange(): boolean {
+    const isChanged = this.#isChanged;
+    this.#isChanged = false;
+    return isChanged;
+  }
+
+  find({ bucket, field, until, fields, unless }: DateQuery): readonly DatedRow[] {
+    const watched = this.#watched.get(bucket) ?? new Map<string, readonly string[]>();
+    this.#watched.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
+    // The JSON of the pair up to the day. Quotes inside a text are escaped, so only a whole pair matches.
+    const omitted = unless === undefined ? null : JSON.stringify([unless.field, unless.prefix]).slice(0, -2);
     const rows = this.#sql.all<{ readonly key: string; readonly day: string; readonly json: string }>(
-      'SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ? AND field = ? AND day <= ?',
+      `SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ? AND field = ? AND day <= ? AND ifnull(instr(json, ? || day || '"]'), 0) = 0`,
       bucket,
       field,
       until,
+      omitted,
     );
     return rows.map(({ key, day, json }) => {
-      const texts = new Map(JSON.parse(json) as readonly (readonly [string, string])[]);
+      const texts = new Map(JSON.parse(json) as Texts);
       return { key, day, texts: fields.map((name) => texts.get(name)) };
     });
   }
 }
 
-function shortTextsOf({ bytes, contentType }: Value): readonly (readonly [string, string])[] {
+/** The watched dates of a key's siblings with their other fields, as a text that ignores order and repetition. */
+function watchedIn(siblings: readonly Texts[], watched: ReadonlyMap<string, readonly string[]>): string {
+  const lines = siblings.flatMap((pairs) => {
+    const texts = new Map(pairs);
+    return [...watched]
+      .filter(([field]) => ISO_DAY.test(texts.get(field) ?? ''))
+      .map(([field, others]) => JSON.stringify([field, texts.get(field), others.map((name) => texts.get(name))]));
+  });
+  return [...new Set(lines)].sort().join();
+}
+
+function shortTextsOf({ bytes, contentType }: Value): Texts {
   const text = isJsonType(contentType) ? readText(bytes, contentType)?.value : undefined;
   if (text === undefined || !QUOTED_DAY.test(text)) return [];
   try {

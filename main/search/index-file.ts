@@ -117,14 +117,15 @@ export function openIndex(file: string): IndexCalls {
     );
   const replace = (document: Document): void => {
     const { partition, leaf, bucket, key, hash, values } = document;
-    for (const row of all<KeyRow>(
+    const old = all<KeyRow>(
       'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
       partition,
       leaf,
       key,
       bucket,
-    ))
-      forget(partition, row);
+    );
+    dates.noteChange(bucket, old[0]?.id, values);
+    for (const row of old) forget(partition, row);
     // The key is no longer in the store.
     if (hash === undefined) return;
     const name = [...placesOf(bucket, key), ...termsOf(key)];
@@ -175,6 +176,7 @@ export function openIndex(file: string): IndexCalls {
   return {
     ...links.calls(),
     dated: (query) => dates.find(query),
+    takeDatedChange: () => dates.takeChange(),
     sums() {
       save();
       return new Map(
@@ -187,6 +189,7 @@ export function openIndex(file: string): IndexCalls {
       const known = under(partition, first, last);
       const there = new Set(entries.map(idOf));
       const gone = [...known].flatMap(([id, row]) => (there.has(id) ? [] : [row]));
+      for (const { bucket, id } of gone) dates.noteChange(bucket, id, []);
       if (gone.length > 0) inTransaction(() => gone.forEach((row) => forget(partition, row)));
       return entries.flatMap((entry, at) => (sameBytes(known.get(idOf(entry))?.hash, entry.hash) ? [] : [at]));
     },

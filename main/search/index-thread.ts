@@ -60,6 +60,7 @@ export function startIndex(file: string, onEnd: (error: Error) => void): Index {
     tags: ask('tags'),
     changed: ask('changed'),
     dated: ask('dated'),
+    takeDatedChange: ask('takeDatedChange'),
     close: ask('close'),
   };
 }

@@ -67,6 +67,8 @@ export interface DateQuery {
   readonly until: string;
   /** Other fields to return. */
   readonly fields: readonly string[];
+  /** Omits the records in which this field holds `prefix` followed by the day. */
+  readonly unless?: { readonly field: string; readonly prefix: string };
 }
 
 export interface DatedRow {
@@ -105,6 +107,8 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly add: (documents: readonly Document[]) => void;
   /** Lists the records whose field holds a day, in no order. */
   readonly dated: (query: DateQuery) => readonly DatedRow[];
+  /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
+  readonly takeDatedChange: () => boolean;
   readonly save: () => void;
   readonly find: (query: Query) => readonly KeyName[];
   /** Locates the words in each document; `undefined` for a document that no longer matches. */

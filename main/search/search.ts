@@ -21,7 +21,7 @@ export interface Search {
   stop(): Promise<void>;
 }
 
-export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated'> {
+export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated' | 'takeDatedChange'> {
   /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
   catchUp(waitMs: number): Promise<boolean>;
   /** Reads a key's values on this device. */

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import type { ColumnSpec, DueQuery, Reminder } from '../../../../main/contract/index.ts';
 import type { MemberSnapshot } from '../../../../main/engine/engine.ts';
 import { Reminders } from '../../../../main/reminders/reminders.ts';
@@ -23,7 +24,14 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
     rmSync(dir, { recursive: true });
   });
   const rows = new Map<string, Uint8Array>();
-  const state = { columns: firstColumns, isWhole: true, queries: 0, moved: new Map<string, string>() };
+  const state = {
+    columns: firstColumns,
+    isWhole: true,
+    queries: 0,
+    rowsRead: 0,
+    events: 0,
+    moved: new Map<string, string>(),
+  };
   let [wallMs, nowMs] = [new Date('2027-04-03T09:00').getTime(), 0];
   let [tick, onSchema] = [(): void => undefined, (): void => undefined];
   let onNotice: (notice: Notice) => void = () => undefined;
@@ -40,7 +48,15 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
       clock: { wallMs: () => wallMs, nowMs: () => nowMs, every: (_, run) => ((tick = run), stop) },
       index: () => {
         state.queries += 1;
-        return { catchUp: () => Promise.resolve(true), dated: (query) => Promise.resolve(index.dated(query)) };
+        return {
+          catchUp: () => Promise.resolve(true),
+          dated: (query) => {
+            const found = index.dated(query);
+            state.rowsRead += found.length;
+            return Promise.resolve(found);
+          },
+          takeDatedChange: () => Promise.resolve(index.takeDatedChange()),
+        };
       },
       listSchemas: () => Promise.resolve([{ bucket: BUCKET, schema: { columns: state.columns, views: [] } }]),
       onSchemaChange: (handler) => ((onSchema = handler), stop),
@@ -60,7 +76,10 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
       },
       onError: (error) => assert.fail(String(error)),
     });
-    started.onChange(() => (isPrompted = true));
+    started.onChange(() => {
+      state.events += 1;
+      isPrompted = true;
+    });
     isPrompted = true;
     return started;
   };
@@ -94,6 +113,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
         wallMs += 1_000;
         nowMs += 1_000;
         tick();
+        await setImmediate();
         if (!isPrompted) continue;
         isPrompted = false;
         const { count, items } = await reminders.take();
@@ -143,6 +163,26 @@ test('RM-3 the list follows changes, and a write queries nothing', async (t) => 
   assert.equal((await ada.due()).hasReminders, false);
 });
 
+test('RM-3 only a write that changes a date, its state or its person is announced', async (t) => {
+  const ada = device(t, [service({ person: 'who' }), PERSON]);
+  let record: object = { service: '2027-05-01', who: 'Ada', qty: 1 };
+  ada.put('lathe', record);
+  await ada.pass(30);
+  const eventsOf = async (key: string, ...records: readonly object[]): Promise<number> => {
+    ada.state.events = 0;
+    ada.put(key, ...records);
+    await ada.pass(10);
+    return ada.state.events;
+  };
+  const edit = (fields: object) => eventsOf('lathe', (record = { ...record, ...fields }));
+  for (const fields of [{ qty: 2 }, { note: 'oiled' }, { bought: '2020-01-01' }]) assert.equal(await edit(fields), 0);
+  assert.equal(await eventsOf('saw', { qty: 1 }), 0);
+  for (const fields of [{ service: '2027-05-02' }, { who: 'Ben' }, { 'service (reminder)': 'done 2027-05-02' }])
+    assert.ok((await edit(fields)) > 0);
+  assert.ok((await eventsOf('saw', record)) > 0);
+  assert.ok((await eventsOf('saw')) > 0);
+});
+
 test('RM-4 each version of a record reminds of its date', async (t) => {
   const ada = device(t, [service({ person: 'who' }), PERSON]);
   ada.put('drill', { service: '2027-04-01' }, { service: '2027-04-05' });
@@ -161,6 +201,9 @@ test('RM-7 done ends a single reminder for its date only', async (t) => {
   ada.put('ended', { service: '2027-04-01', 'service (reminder)': 'done 2027-04-01' });
   ada.put('again', { service: '2027-04-02', 'service (reminder)': 'done 2027-04-01' });
   assert.deepEqual(await ada.listed(), ['again -1']);
+  assert.equal(ada.state.rowsRead, 1);
+  ada.declare(service({ repeat: { every: 1, unit: 'year' } }));
+  assert.deepEqual(await ada.listed(), ['ended -2', 'again -1']);
 });
 
 test('RM-12 an occurrence is shown once, from midnight', async (t) => {
