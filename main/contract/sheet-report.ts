@@ -23,7 +23,9 @@ export interface RowMessage<Code> {
   readonly phrase?: Phrase;
 }
 
-export type SheetWarning = RowMessage<'TOO_MANY_CELLS' | 'STRAY_QUOTE' | 'LINK_NOT_FOUND'>;
+export type SheetWarning = RowMessage<
+  'TOO_MANY_CELLS' | 'STRAY_QUOTE' | 'LINK_NOT_FOUND' | 'NOT_A_NUMBER' | 'COUNT_KEPT'
+>;
 
 export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;

@@ -5,6 +5,8 @@
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
 import type { RestoredKey, SheetReport } from '../contract/index.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import type { SheetWarning } from '../contract/sheet-report.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
@@ -14,8 +16,15 @@ import { matchesDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
 import { withCounts } from '../moves/reads.ts';
-import type { Cell } from '../shared/fields/cell.ts';
-import { withFieldNamesOf, changedRecord, withDayOrderOf, newRecord } from './record-row.ts';
+import { cellToText, type Cell } from '../shared/fields/cell.ts';
+import {
+  withFieldNamesOf,
+  changedRecord,
+  columnsKeptAsText,
+  withDayOrderOf,
+  newRecord,
+  storedCell,
+} from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 import type { Column } from './table.ts';
@@ -44,6 +53,7 @@ interface ImportOptions extends LinkOptions {
   readonly onColumns?: (columns: readonly Column[]) => void;
   /** Called after each row. Returning `false` stops the import. */
   readonly onRow?: () => boolean;
+  readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
   /** Awaited before each write, with the cells of its row. */
   readonly beforeWrite: (cells: readonly Cell[]) => Promise<void>;
   /** Called after each write, with its undo information. */
@@ -162,6 +172,23 @@ function columnsFor(
   return isNormalized === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
 }
 
+/** A message for each count that the row skips as outdated, since the cell may be a stocktaking instead. */
+function keptCounts(
+  before: string | undefined,
+  outdated: readonly Column[],
+  cells: readonly Cell[],
+): readonly Phrase[] {
+  return outdated
+    .filter(({ spec }) => spec?.kind === 'count')
+    .map((column) =>
+      t.phrase('countKept', {
+        column: column.name,
+        cell: cellToText(cells[column.index]),
+        stored: cellToText(storedCell(before ?? '', column)),
+      }),
+    );
+}
+
 interface RowContext extends ImportOptions {
   readonly keepsLater: boolean;
   readonly engine: Engine;
@@ -173,7 +200,7 @@ async function importRow(
   reach: BulkAccess,
   table: KeyedTable,
   row: KeyedRow,
-  { engine, bucket, dryRun, keepsLater, away, links, beforeWrite, onWritten }: RowContext,
+  { engine, bucket, dryRun, keepsLater, away, links, beforeWrite, onWritten, onWarning }: RowContext,
 ): Promise<Imported> {
   const { isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
@@ -193,14 +220,19 @@ async function importRow(
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater && (await matchesDeleted(reach, { bucket, key }, columns, cells)))
     return { is: 'unchanged', isLater: true };
-  const all = { own: columns, isLater: false };
-  const { own, isLater } =
+  const all = { own: columns, outdated: [] };
+  const { own, outdated } =
     before !== undefined && keepsLater ? await ownChanges(reach, { bucket, key }, before, columns, cells) : all;
+  const isLater = outdated.length > 0;
+  keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
   if (isNumbered === true && before !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
+  columnsKeptAsText(before, after, own, cells).forEach(({ name, index }) =>
+    onWarning(row.number, 'NOT_A_NUMBER', t.phrase('keptAsText', { column: name, cell: cellToText(cells[index]) })),
+  );
   if (dryRun) return { is: 'written', isLater };
   await beforeWrite(cells);
   const covered = await reach.write({

@@ -93,15 +93,16 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   onColumns(plan.columns);
   const respelled = await findNormalizedNames(keyed, engine, request);
   const declarations = new ColumnDeclarations(engine, bucket, plan, request.onDeclared);
-  const missingLinks: SheetWarning[] = [];
+  const rowWarnings: SheetWarning[] = [];
   const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
     ...request,
     onColumns,
     beforeWrite: (cells) => declarations.beforeWrite(cells),
-    onMissingLink: (row, link) => missingLinks.push(warning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link))),
+    onWarning: (row, code, phrase) => rowWarnings.push(warning(row, code, phrase)),
+    onMissingLink: (row, link) => rowWarnings.push(warning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link))),
   });
   await declarations.finish();
-  const warnings = warningsOf(sheet, table, missingLinks);
+  const warnings = warningsOf(sheet, table, rowWarnings);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,

@@ -9,6 +9,7 @@
  * A record that was deleted meanwhile stays deleted, unless its row was edited.
  *
  * Deliberately restoring an old value in the file looks the same, so the window shows how many records are affected.
+ * A stocktaking can also equal an earlier count, so each skipped count gets a warning.
  */
 import type { BulkAccess } from '../engine/offline-fallback.ts';
 import type { KeyName } from '../contract/index.ts';
@@ -18,8 +19,8 @@ import type { Cell } from '../shared/fields/cell.ts';
 import type { Column } from './table.ts';
 
 /**
- * Returns the columns that the row changes in the record `text`. `isLater` is true if the row also has outdated values,
- * which are not written.
+ * Returns the columns that the row changes in the record `text`. In the `outdated` columns, the row has an earlier
+ * value, which is not written.
  */
 export async function ownChanges(
   reach: Pick<BulkAccess, 'history'>,
@@ -27,9 +28,9 @@ export async function ownChanges(
   text: string,
   columns: readonly Column[],
   cells: readonly Cell[],
-): Promise<{ readonly own: readonly Column[]; readonly isLater: boolean }> {
+): Promise<{ readonly own: readonly Column[]; readonly outdated: readonly Column[] }> {
   const now = differingColumns(text, columns, cells) ?? [];
-  if (now.length === 0) return { own: now, isLater: false };
+  if (now.length === 0) return { own: now, outdated: [] };
   const { versions } = await reach.history(name);
   let changes = now;
   for (const { value } of versions) {
@@ -38,7 +39,7 @@ export async function ownChanges(
     if (then !== undefined && then.length < changes.length) changes = then;
   }
   const own = now.filter((column) => changes.includes(column));
-  return { own, isLater: own.length < now.length };
+  return { own, outdated: now.filter((column) => !own.includes(column)) };
 }
 
 /** Whether the row equals an earlier version of a deleted record. */

@@ -14,7 +14,7 @@ import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } fro
 import { ApiError } from '../contract/api-error.ts';
 import { booleanOf } from '../shared/fields/spellings.ts';
 import { isEmpty, cellToText, type Cell } from '../shared/fields/cell.ts';
-import { choicesCell, choicesIn, isForeign } from './columns/declared-cells.ts';
+import { BARE_NUMBER, choicesCell, choicesIn, isExactNumber, isForeign } from './columns/declared-cells.ts';
 import { isFormulaError, withDecimals } from './sheet.ts';
 import type { Column } from './table.ts';
 import { timestampsIn, matchesText } from './text-readings.ts';
@@ -119,6 +119,28 @@ export function differingColumns(
   );
 }
 
+/** The cell of a record's field, or `undefined` if the record lacks the field. */
+export function storedCell(text: string, column: Column): Cell | undefined {
+  const object = recordIn(text);
+  const node = object && valueIn(membersOf(object), column);
+  return node && cellOf(node, text);
+}
+
+/** The declared numeric columns in which the write from `before` to `after` stores the row's cell as text. */
+export function columnsKeptAsText(
+  before: string | undefined,
+  after: string,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): readonly Column[] {
+  return columns.filter((column) => {
+    const cell = cells[column.index];
+    if (column.isMatched !== true || column.kind !== 'number' || typeof valueOf(cell, column) !== 'string')
+      return false;
+    return storedCell(after, column) === cell && (before === undefined || storedCell(before, column) !== cell);
+  });
+}
+
 /** Parses a record. Returns `undefined` unless the text is a JSON object without duplicate names. */
 export function recordIn(text: string): SourceObject | undefined {
   const parsed = parseSource(text);
@@ -192,6 +214,7 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
   if (column.spec?.kind === 'choices' || (column.spec !== undefined && isForeign(cell, column.spec)))
     return jsonOf(cell, column);
   if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
+  if (column.isStrict === true && node.kind !== 'array' && node.kind !== 'object') return jsonOf(cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
   const text = cellToText(cell).trim();
   if (text === '' || 'fault' in parseSource(text))
@@ -246,17 +269,30 @@ function numberLike(stored: number, cell: string, column: Column): string {
         : t.phrase('ambiguousNumber', { ...values, first: String(amount.value), second: String(other.value) });
     throw new ApiError('BAD_REQUEST', message);
   }
-  return JSON.stringify(amount?.isExact === true ? amount.value : valueOf(cell, column));
+  if (amount?.isExact !== true || (column.isStrict === true && !BARE_NUMBER.test(text))) return jsonOf(cell, column);
+  return withDecimals(amount.value, spelledDecimals(text, column));
 }
 
 function jsonOf(cell: Cell | undefined, column: Column): string {
   const value = valueOf(cell, column);
-  return typeof value === 'number' ? withDecimals(value, column.decimals) : JSON.stringify(value);
+  return typeof value === 'number'
+    ? withDecimals(value, column.decimals ?? spelledDecimals(cell, column))
+    : JSON.stringify(value);
 }
 
-/** A number would lose the leading zeros. */
-function isCode(cell: Cell | undefined, { kind }: Column): boolean {
-  return kind === 'number' && typeof cell === 'string' && /^\s*0\d/.test(cell);
+/** In a column with declared decimals, the JSON keeps the cell's trailing zeros: `1.10` differs from `1.1`. */
+function spelledDecimals(cell: Cell | undefined, { spec, decimalMark }: Column): number | undefined {
+  if (spec?.decimals === undefined || typeof cell !== 'string') return undefined;
+  const [amount] = readingsOf(cell.trim(), decimalMark);
+  return amount && Math.min(amount.decimals, spec.decimals);
+}
+
+/** Whether a number would lose part of the cell, such as leading zeros or a unit. */
+function isCode(cell: Cell | undefined, { kind, spec, isStrict, decimalMark }: Column): boolean {
+  if (kind !== 'number' || typeof cell !== 'string') return false;
+  return isStrict === true && spec !== undefined
+    ? !isExactNumber(cell.trim(), decimalMark, spec)
+    : /^\s*0\d/.test(cell);
 }
 
 /** A cell that does not fit the column's kind is stored as text. */

@@ -26,6 +26,8 @@ export interface Column extends CellNotation {
   readonly spec?: ColumnSpec;
   /** The heading names a column that the folder has declared, so `field` is certain. */
   readonly isMatched?: true;
+  /** The folder declares the column as a number or a count, and the user has not chosen its kind for this file. */
+  readonly isStrict?: true;
   /** The number of decimals to which a new record's number is padded, as in the file. */
   readonly decimals?: number;
 

@@ -55,6 +55,9 @@ export default {
       'Zeile { $row } ist leer und kann keine Überschriften enthalten. Die letzte Zeile mit Werten ist { $nearest }.',
 
     linkNotFound: '„{ $column }“ nennt „{ $title }“, aber einen solchen Eintrag gibt es nicht.',
+    keptAsText: '„{ $column }“ ist eine Zahlenspalte, aber „{ $cell }“ ist keine reine Zahl und bleibt Text.',
+    countKept:
+      '„{ $column }“ bleibt { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } gezählt, muss die Zahl in der Tabelle eingetragen werden.',
     strayQuote: 'Ein Anführungszeichen wird nicht geschlossen und als normales Zeichen gelesen.',
     tooManyCells:
       'Diese Zeile hat { $count } statt { $expected } Zellen. Ihre Werte stehen vielleicht in den falschen Spalten. Ein Wert mit dem Trennzeichen braucht Anführungszeichen.',

@@ -45,6 +45,9 @@ export const t = translator('sheets', {
     'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the last one with values.',
 
   linkNotFound: '"{ $column }" names "{ $title }", but there is no such record to link to.',
+  keptAsText: '"{ $column }" is a column of numbers, but "{ $cell }" is no plain number and stays text.',
+  countKept:
+    '"{ $column }" stays { $stored }, because the { $cell } in the file equals an earlier count. If you counted { $cell }, enter it in the table.',
   strayQuote: 'A quote is never closed, and is read as a character.',
   tooManyCells:
     'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. A value that contains the separator needs quotes.',

@@ -3,6 +3,7 @@
  *
  *     the heading matches a declared column    read by the declared kind
  *     the records have the field already       read by its cells, and left undeclared
+ *     all cells are empty                      left undeclared, so that a later file decides the kind
  *     otherwise                                read by a proposed kind, and declared
  *
  * A folder that has records and no declared column stays undeclared, unless the user chooses a kind that needs it.
@@ -69,7 +70,10 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     else {
       const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
       const field = existing ?? unusedField(column.field ?? column.name, taken);
-      const isWanted = existing === undefined || isUndeclared || options.choices.get(column.index)?.kind !== undefined;
+      // Only a declaration can give the column a field that differs from its heading.
+      const isBlank = cells.length === 0 && (existing !== undefined || field === (column.field ?? column.name));
+      const isWanted =
+        (!isBlank && (existing === undefined || isUndeclared)) || options.choices.get(column.index)?.kind !== undefined;
       taken.add(field);
       planned.push(newColumn(source, declares && isWanted ? field : undefined, existing !== undefined));
     }
@@ -102,6 +106,7 @@ function matchedColumn(source: Source, declared: ColumnSpec): Column {
     field: spec.field,
     spec,
     isMatched: true,
+    ...(isKept && (spec.kind === 'number' || spec.kind === 'count') && { isStrict: true }),
   };
 }
 

@@ -4,7 +4,8 @@ import { cellToText, isEmpty, type Cell } from '../../shared/fields/cell.ts';
 import { typeOf } from '../../shared/fields/column-types.ts';
 import type { ColumnKindName } from '../../shared/fields/kinds.ts';
 import { systemNotation } from '../../shared/fields/notation.ts';
-import { isSignOf, signIn } from './currencies.ts';
+import { readingsOf, type DecimalMark } from '../../shared/merge/amounts.ts';
+import { currencyOf, isSignOf, signIn } from './currencies.ts';
 
 /** The kind that reads the cells of a declared column. */
 export function readingKind(kind: DeclaredKind): ColumnKindName {
@@ -16,7 +17,21 @@ export function readingKind(kind: DeclaredKind): ColumnKindName {
 export function isForeign(cell: Cell | undefined, { kind, currency }: ColumnSpec): boolean {
   if (kind !== 'money' || typeof cell !== 'string') return false;
   const sign = signIn(cell);
-  return cell.includes('%') || (sign !== undefined && currency !== undefined && !isSignOf(sign, currency));
+  if (cell.includes('%')) return true;
+  return sign !== undefined && (currency === undefined ? currencyOf(sign) === undefined : !isSignOf(sign, currency));
+}
+
+/** Digits and separators, without a unit, a plus sign, brackets or leading zeros. */
+export const BARE_NUMBER = /^-?(?!0\d)\d[\d.,'’\s]*$/;
+
+/** Whether a column shows the number in `text` with all its characters. Declared decimals allow padding and grouping. */
+export function isExactNumber(text: string, mark: DecimalMark | undefined, { decimals }: ColumnSpec): boolean {
+  return readingsOf(text, mark).some(
+    (amount) =>
+      !amount.isFormatted ||
+      String(amount.value) === text ||
+      (decimals !== undefined && amount.decimals <= decimals && BARE_NUMBER.test(text)),
+  );
 }
 
 /** The choices in a cell. A list is separated by commas or semicolons, or is a JSON array. */

@@ -130,7 +130,7 @@
   {#if sheet.report !== null && sheet.report.warned > 0}
     <div class="failed" data-testid="sheet-warnings">
       <ul>
-        {#each sheet.report.warnings.slice(0, 3) as warning (`${warning.row} ${warning.code}`)}<li>
+        {#each sheet.report.warnings.slice(0, 3) as warning, index (index)}<li>
             {rowText(warning)}
           </li>{/each}
       </ul>

@@ -237,3 +237,50 @@ test('SH-27 versions that differ only in a count are exported as their sum, and 
   assert.equal((await take('apart', 'item,n,note\nbolt,9,checked\n')).written, 1);
   assert.deepEqual(await recordOf('apart', 'bolt'), { item: 'bolt', n: 9, note: 'checked' });
 });
+
+const textOf = async (bucket: string, key: string) => (await member.call('get', { bucket, key })).siblings[0]?.value;
+
+test('SH-25 a declared number column keeps a unit, a sign or a zero as text, with a warning', async () => {
+  const codes = ['12 PCS', '1.10', '+4930123', '(030)', '10%', '12E3', '007', '192.168.100.200'];
+  await take('codes', 'name,part\na,123\n');
+  await declare('counted codes', [{ field: 'name' }, { field: 'part', kind: 'count' }]);
+  const cells = [...codes, '-4.5', '1e-7'];
+  const file = `name,part\n${cells.map((cell, at) => `r${at},${cell}\n`).join('')}`;
+  for (const bucket of ['codes', 'counted codes']) {
+    for (const dryRun of [true, false])
+      assert.deepEqual(
+        (await take(bucket, file, { dryRun })).warnings.map(({ row, code }) => [row, code]),
+        codes.map((_, at) => [at + 2, 'NOT_A_NUMBER']),
+      );
+    const stored = await Promise.all(cells.map(async (_, at) => (await recordOf(bucket, `r${at}`))['part']));
+    assert.deepEqual(stored, [...codes, -4.5, 1e-7]);
+    const { written, warned } = await take(bucket, file);
+    assert.deepEqual([written, warned], [0, 0]);
+  }
+  assert.equal((await take('codes', 'name,part\na,12 PCS\n')).warned, 1);
+  assert.equal((await recordOf('codes', 'a'))['part'], '12 PCS');
+});
+
+test('SH-21 a number in a column with declared decimals is stored as it is spelled', async () => {
+  await take('firmware', 'name,fw\na,1.10\nb,1.11\nc,2.20\n');
+  assert.equal((await take('firmware', 'name,fw\nb,1.20\nd,3.10\ne,3.1\nf,"1,250.50"\n')).warned, 0);
+  for (const [key, json] of Object.entries({ a: '1.10', b: '1.20', d: '3.10', e: '3.1', f: '1250.50' }))
+    assert.equal(/"fw": (\S+)/.exec((await textOf('firmware', key)) ?? '')?.[1], json);
+});
+
+test('SH-22 an empty column stays undeclared, so that the next file decides its kind', async () => {
+  await take('blank', 'name,qty,ok,due\na,,,\n');
+  await take('blank', 'name,qty,ok,due\nb,5,true,31/12/2026\n');
+  assert.deepEqual(await recordOf('blank', 'b'), { name: 'b', qty: 5, ok: true, due: '2026-12-31' });
+});
+
+test('SH-13 a count that equals an earlier one is skipped with a warning that has both numbers', async () => {
+  await member.call('beginBucket', { bucket: 'shelf' });
+  await take('shelf', 'item,n\nbolt,100\n', { choices: new Map([['n', { kind: 'count' }]]) });
+  for (const amount of ['-2', '-3'])
+    await member.call('patch', { bucket: 'shelf', key: 'bolt', fields: [], add: [{ field: 'n', amount }] });
+  const { written, warnings } = await take('shelf', 'item,n\nbolt,98\n', { keepsLater: true });
+  assert.deepEqual([written, warnings.map(({ row, code }) => [row, code])], [0, [[2, 'COUNT_KEPT']]]);
+  assert.match(warnings[0]?.message ?? '', /"n" stays 95.* 98/);
+  assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
+});
