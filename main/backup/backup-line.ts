@@ -8,11 +8,14 @@
  *
  * `seen` is the writer's causal context, which later merges use to find their base. `writeId` identifies retries of one
  * write. Both are optional on import.
+ *
+ * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
+ * "siblings"}`, its key in the bucket of the columns. Earlier releases ignore the field, but refuse another bucket's line.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BackupSibling, BucketSettings, Command, ExportOutcome } from '../../p2p/index.ts';
-import { DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../p2p/index.ts';
+import { COLUMNS_BUCKET, DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
@@ -87,17 +90,33 @@ const SETTINGS_LINE = v.object({
   merging: v.exactOptional(merging),
 });
 
+const SCHEMA_FIELD = v.object({
+  schema: v.exactOptional(
+    v.object({ ...v.omit(SETTINGS_LINE, ['bucket']).entries, ...v.omit(KEY_LINE, ['bucket', 'key']).entries }),
+  ),
+});
+
 /** Whether a bucket belongs in a backup. Markers that describe the team's devices do not. */
 export function isBackedUp(bucket: string): boolean {
   return bucket !== ASKED_BUCKET && bucket !== TRASH_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
 }
 
 /** Includes the line feed. */
-export function settingsLine(
-  bucket: string,
-  { n, r, w, sloppy, resolution, historyVersions, historyDays, ...others }: BucketSettings,
-): string {
-  return `${JSON.stringify({ bucket, settings: { n, r, w, sloppy, resolution, historyVersions, historyDays }, ...others })}\n`;
+export function settingsLine(bucket: string, settings: BucketSettings): string {
+  return `${JSON.stringify({ bucket, ...settingsJson(settings) })}\n`;
+}
+
+function settingsJson({
+  n,
+  r,
+  w,
+  sloppy,
+  resolution,
+  historyVersions,
+  historyDays,
+  ...others
+}: BucketSettings): object {
+  return { settings: { n, r, w, sloppy, resolution, historyVersions, historyDays }, ...others };
 }
 
 /** Includes the line feed. */
@@ -105,20 +124,59 @@ export function keyLine(bucket: string, key: string, { context, siblings }: Expo
   return `${JSON.stringify({ bucket, key, context, siblings: siblings.map(toJson) })}\n`;
 }
 
+/** The `schema` field for a bucket's stored columns. `settings` are those of the bucket of the columns. */
+export function schemaField(settings: BucketSettings, { context, siblings }: ExportOutcome): string {
+  return `"schema":${JSON.stringify({ ...settingsJson(settings), context, siblings: siblings.map(toJson) })}`;
+}
+
+/** Appends a field to a line. */
+export function withField(line: string, field: string): string {
+  return `${line.slice(0, -'}\n'.length)},${field}}\n`;
+}
+
+/** `schema` has the commands that restore the bucket's columns and views, if the line carries them. */
+export type LineCommand = ImportCommand & { readonly schema?: readonly ImportCommand[] };
+
 /** Parses a line into an import command. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export function importCommand(line: FileLine, dryRun: boolean): ImportCommand {
+export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
   const parsed = parseLine(line, STRUCTURE);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     throw new ApiError('BAD_REQUEST', 'The line is no JSON object: it has a bucket, a key and a value.');
   }
   if (Object.hasOwn(parsed, 'settings')) {
     const { bucket, settings, ...others } = checkParams(SETTINGS_LINE, parsed);
-    return { kind: 'import-bucket', bucket, settings: { ...settings, ...others }, dryRun };
+    return {
+      kind: 'import-bucket',
+      bucket,
+      settings: { ...settings, ...others },
+      dryRun,
+      ...schemaIn(parsed, bucket, dryRun),
+    };
   }
   if (!Object.hasOwn(parsed, 'siblings') && !Object.hasOwn(parsed, 'context'))
     return recordLine(parsed, line.bytes ?? Buffer.alloc(0), dryRun);
   const { bucket, key, context, siblings } = checkParams(KEY_LINE, parsed);
-  return { kind: 'import', bucket, key, context, siblings: siblings.map(fromJson), dryRun };
+  return {
+    kind: 'import',
+    bucket,
+    key,
+    context,
+    siblings: siblings.map(fromJson),
+    dryRun,
+    ...schemaIn(parsed, bucket, dryRun),
+  };
+}
+
+function schemaIn(parsed: object, key: string, dryRun: boolean): Pick<LineCommand, 'schema'> {
+  const { schema } = checkParams(SCHEMA_FIELD, parsed);
+  if (schema === undefined) return {};
+  const { settings, context, siblings, ...others } = schema;
+  return {
+    schema: [
+      { kind: 'import-bucket', bucket: COLUMNS_BUCKET, settings: { ...settings, ...others }, dryRun },
+      { kind: 'import', bucket: COLUMNS_BUCKET, key, context, siblings: siblings.map(fromJson), dryRun },
+    ],
+  };
 }
 
 function toJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {

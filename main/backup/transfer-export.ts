@@ -21,7 +21,7 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
-import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
+import { isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
 import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -63,6 +63,17 @@ export async function* exportLines(
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
     choice,
   );
+  const lines = bucketLines(engine, names, settings, reading);
+  const ofColumns = settings.get(COLUMNS_BUCKET);
+  yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
+}
+
+async function* bucketLines(
+  engine: Engine,
+  names: readonly string[],
+  settings: ReadonlyMap<string, BucketSettings>,
+  reading: Reading,
+): AsyncGenerator<ExportLine, void> {
   const ofParts = settings.get(PARTS_BUCKET);
   let isSaid = ofParts === undefined;
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
@@ -76,20 +87,29 @@ export async function* exportLines(
       yield bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
     }
   }
-  const ofColumns = settings.get(COLUMNS_BUCKET);
-  if (only !== undefined && ofColumns !== undefined) yield* schemaLines(engine, only, ofColumns);
 }
 
-/** A bucket's columns and views. Every device has them, so their quorum must not hold up the export. */
-async function* schemaLines(
+/**
+ * Adds a bucket's columns and views to its first line. Every device has them, so their quorum must not hold up the
+ * export.
+ */
+async function* withSchema(
   engine: Engine,
   bucket: string,
   settings: BucketSettings,
+  lines: AsyncIterable<ExportLine>,
 ): AsyncGenerator<ExportLine, void> {
   const found = await new BulkAccess(engine, true).export({ bucket: COLUMNS_BUCKET, key: bucket });
-  if (found.siblings.length === 0) return;
-  yield { text: settingsLine(COLUMNS_BUCKET, settings), kind: 'settings' };
-  yield { text: keyLine(COLUMNS_BUCKET, bucket, found), kind: 'settings' };
+  let field = found.siblings.length === 0 ? undefined : schemaField(settings, found);
+  // The lines of a file's parts may come first.
+  const start = `{"bucket":${JSON.stringify(bucket)},`;
+  for await (const line of lines) {
+    if (field !== undefined && line.text.startsWith(start)) {
+      yield { ...line, text: withField(line.text, field) };
+      field = undefined;
+    } else yield line;
+  }
+  if (field !== undefined) yield { text: withField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
 }
 
 interface Reading {

@@ -17,7 +17,7 @@ import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
-import type { ImportCommand } from './backup-line.ts';
+import type { ImportCommand, LineCommand } from './backup-line.ts';
 import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../records/everywhere.ts';
@@ -128,13 +128,18 @@ class ImportRun {
   /** Resolves when there is room for the next line. */
   async take(line: FileLine): Promise<void> {
     this.#counts.lines += 1;
-    let command: ImportCommand;
+    let parsed: LineCommand;
     try {
-      command = importCommand(line, this.#dryRun);
+      parsed = importCommand(line, this.#dryRun);
     } catch (error) {
       this.#fail(line, error);
       return;
     }
+    const { schema = [], ...own } = parsed;
+    for (const command of [...schema, own]) await this.#takeCommand(line, command);
+  }
+
+  async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
     // Older releases export markers like any other settings.
     if (!isBackedUp(command.bucket)) return;
     if (command.kind === 'import-bucket') {

@@ -1,5 +1,5 @@
 /** Checks that a backup imported with `--bucket` contains only that bucket. */
-import { COLUMNS_BUCKET, PARTS_BUCKET } from '../../p2p/ports.ts';
+import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { toBucket } from '../formats/names.ts';
 import { CliError } from './exit-codes.ts';
 
@@ -31,12 +31,11 @@ export async function* backupOf(
   check(rest);
 }
 
-/** A line with columns belongs to their bucket. Returns `undefined` for a malformed line, which the member reports. */
+/** Returns `undefined` for a malformed line, which the member reports. */
 function bucketIn(line: string): string | undefined {
   try {
-    const { bucket, key } = JSON.parse(line.replace(/^[^{]*/, '')) as Readonly<Record<string, unknown>>;
-    const named = bucket === COLUMNS_BUCKET ? key : bucket;
-    return typeof named === 'string' ? toBucket(named) : undefined;
+    const { bucket } = JSON.parse(line.replace(/^[^{]*/, '')) as Readonly<Record<string, unknown>>;
+    return typeof bucket === 'string' ? toBucket(bucket) : undefined;
   } catch {
     return undefined;
   }

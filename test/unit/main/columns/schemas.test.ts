@@ -100,6 +100,23 @@ test('CO-9 the backup of one bucket has its schema and no other, and merges with
   });
 });
 
+test('CO-9 every line of the backup of one bucket names that bucket, as earlier releases require', async () => {
+  await putRecord(member, 'keyed', 'saw', {});
+  await member.call('beginBucket', { bucket: 'begun' });
+  for (const bucket of ['keyed', 'begun', 'vacant']) {
+    await change(bucket, { column: 'price', set: { kind: 'money' } });
+    const lines: Buffer[] = [];
+    for await (const { text } of exportLines(member.engine(), bucket)) lines.push(Buffer.from(text));
+    assert.deepEqual(new Set(lines.map((line) => JSON.parse(String(line)).bucket)), new Set([bucket]));
+    for (const dryRun of [true, false]) {
+      const report = await importLines(other.engine(), Readable.from(lines), { dryRun });
+      assert.deepEqual([report.lines, report.failures], [lines.length, 0]);
+      assert.equal((await schemaOf(bucket, other)).columns.length, dryRun ? 0 : 1);
+    }
+  }
+  assert.equal((await other.call('get', { bucket: 'keyed', key: 'saw' })).siblings.length, 1);
+});
+
 test('CO-10 a renamed bucket keeps its schema and its links, and the undo keeps later edits', async () => {
   await putRecord(member, 'parts', 'saw', {});
   const { undo: _, ...schema } = await change('parts', { column: 'a', set: { kind: 'count' } }, { view: 'v', set: {} });
