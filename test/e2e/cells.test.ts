@@ -88,6 +88,12 @@ test('TB-45 a picker edits choices and links, links open, and a formula names it
   await page.getByTestId('picker-option').getByText('brass', { exact: true }).click();
   await cell(page, 4, 'price').click();
   await assertStored(4, 'tags', ['brass']);
+  await cell(page, 5, 'tags').click();
+  await page.keyboard.press('s');
+  await page.getByTestId('picker-option').first().waitFor();
+  await page.keyboard.press('Tab');
+  await cell(page, 5, 'price').click();
+  await assertStored(5, 'tags', ['steel']);
   await cell(page, 4, 'fits').dblclick();
   await page.getByTestId('picker-option').getByText('Part 7').click();
   await cell(page, 4, 'fits').getByRole('link', { name: 'Part 7' }).waitFor();

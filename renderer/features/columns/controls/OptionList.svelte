@@ -47,8 +47,11 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const step = STEPS[event.key];
-    if (event.isComposing || (step === undefined && event.key !== 'Enter')) return;
+    // Tab ends the input of a table's cell, so it must not drop what the user has typed.
+    const isTypedTab = event.key === 'Tab' && text.trim() !== '';
+    if (event.isComposing || (step === undefined && event.key !== 'Enter' && !isTypedTab)) return;
     event.preventDefault();
+    if (isTypedTab) event.stopPropagation();
     if (step !== undefined) moved = options[Math.max(0, Math.min(options.length - 1, active + step))]?.value;
     else if (isMultiple && (event.ctrlKey || event.metaKey)) onDone();
     else void enter();
