@@ -165,7 +165,7 @@ test('FM-19 FM-20 two people each take one while one of them types in another fi
   const gate = await LinkGate.before(anna.page);
   await anna.page.reload();
   await goTo(anna.page, '#/keys/parts/Bearing');
-  const take = ({ page }: typeof anna): Promise<void> => page.getByTestId('count-take').click();
+  const take = ({ page }: typeof anna): Promise<void> => page.getByTestId('form').getByTestId('count-take').click();
   const allShow = (stock: number, note: string): Promise<void> =>
     soon(async () => {
       assert.deepEqual(JSON.parse(await stored('Bearing')), { note, stock });

@@ -20,6 +20,9 @@ const stage = setStage(2, async () => {
       body: ['Item,Place,Count', ...rows].join('\n'),
     });
   assert.equal(answer.status, 200, answer.text);
+  // These tests cover a folder without declared columns. `cells.test.ts` covers the declared kinds.
+  const undeclared = await stage.member().ask('PUT', '/v1/buckets/inventory/columns', { body: '{"columns":[]}' });
+  assert.equal(undeclared.status, 200, undeclared.text);
 });
 
 const names = (page: Page): Promise<string[]> => page.getByTestId('record-name').allInnerTexts();

@@ -32,6 +32,9 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'features/notes/': ['Note'],
   'features/tags/': ['Note'],
   'features/outline/': [],
+  'features/columns/': [],
+  'features/labels/': [],
+  'features/due/': [],
   'features/folders/': ['Notes & lists'],
   'features/table/': ['Table'],
   'features/table/views/cards/': ['Board and calendar'],
@@ -53,6 +56,13 @@ const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {
   'codemirror.ts': ['Enter'],
   'FindBar.svelte': ['Enter'],
   'NewPage.svelte': ['Enter'],
+  'scan.ts': ['Enter'],
+  'PickedValue.svelte': ['Delete', 'Backspace', 'ArrowDown'],
+  'CountValue.svelte': ['Enter', 'Escape'],
+  'OptionList.svelte': ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Enter', 'Tab'],
+  'ValuePicker.svelte': ['Tab'],
+  'FormulaEditor.svelte': ['ArrowDown', 'ArrowUp', 'Enter', 'Tab', 'Escape'],
+  'DueView.svelte': ['ArrowDown', 'ArrowUp'],
 };
 const WRITTEN: Readonly<Record<string, string>> = {
   ArrowUp: '↑',
@@ -142,7 +152,7 @@ function appAt(route: Route, over: Partial<CommandApp> = {}) {
 /** The ids of the actions that views register. */
 function offered(): readonly string[] {
   return [...sources.values()]
-    .flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?)\]\)/g)])
+    .flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?[}\s])\]\)/g)])
     .flatMap(([, body]) => [...(body ?? '').matchAll(/\bid: '([\w-]+)'/g)].map(([, id]) => id ?? ''));
 }
 
@@ -165,7 +175,9 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
     ...(/export type Overlay =([^;]+);/.exec(text('context/overlays.svelte.ts'))?.[1] ?? '').matchAll(/'([\w-]+)'/g),
   ].map(([, name]) => name ?? '');
   assert.ok(overlays.length > 4);
-  for (const overlay of overlays.filter((one) => one !== 'palette'))
+  // Labels need records, so the table and the editor offer them.
+  assert.ok(offered().includes('label'));
+  for (const overlay of overlays.filter((one) => one !== 'palette' && one !== 'labels'))
     assert.match(all, new RegExp(overlay === 'new-key' ? '^new notes' : `^show ${overlay}`, 'm'), overlay);
   for (const { kind } of TEMPLATES) assert.match(all, new RegExp(`^new notes ${kind}`, 'm'));
   assert.match(all, /^back notes$/m);
