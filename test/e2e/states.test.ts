@@ -215,10 +215,7 @@ test('WN-13 startup shows loading, error and disconnected states', TIMEOUT, asyn
   await page.getByRole('button').click();
   await stateOf(page, REFUSAL.message).waitFor();
   gate.release();
-  // The window also retries by itself, so the button may be gone already.
-  await stateOf(page, REFUSAL.message)
-    .getByRole('button')
-    .evaluateAll((buttons: HTMLElement[]) => buttons.forEach((button) => button.click()));
+  await press(stateOf(page, REFUSAL.message).getByRole('button'));
   await page.getByTestId('nav-keys').waitFor();
   await page.context().close();
 });
