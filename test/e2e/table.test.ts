@@ -20,10 +20,14 @@ const stage = setStage(2, async () => {
       body: ['Item,Place,Count', ...rows].join('\n'),
     });
   assert.equal(answer.status, 200, answer.text);
-  // These tests cover a folder without declared columns. `cells.test.ts` covers the declared kinds.
-  const undeclared = await stage.member().ask('PUT', '/v1/buckets/inventory/columns', { body: '{"columns":[]}' });
-  assert.equal(undeclared.status, 200, undeclared.text);
+  await undeclareColumns();
 });
+
+/** These tests cover a folder without declared columns. `cells.test.ts` covers the declared kinds. */
+async function undeclareColumns(): Promise<void> {
+  const answer = await stage.member().ask('PUT', '/v1/buckets/inventory/columns', { body: '{"columns":[]}' });
+  assert.equal(answer.status, 200, answer.text);
+}
 
 const names = (page: Page): Promise<string[]> => page.getByTestId('record-name').allInnerTexts();
 
@@ -144,6 +148,7 @@ test('TB-1 the choice of list or table view is remembered on the device', TIMEOU
   await soon(async () => assert.deepEqual((await columns()).slice(1, 3), [second, third]));
   await soon(async () => assert.equal((await names(page))[0], first));
   await close(opened);
+  await undeclareColumns();
 });
 
 test('TB-5 remote changes appear in their row, and a conflict opens the merge view', TIMEOUT, async () => {

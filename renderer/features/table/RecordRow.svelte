@@ -182,10 +182,12 @@
   }
   .explained {
     position: relative;
+    z-index: 1;
     overflow: visible;
   }
   .cell:has(> :global(input)) {
     position: relative;
+    z-index: 1;
     overflow: visible;
     padding: 0;
   }
@@ -224,7 +226,7 @@
   .name {
     position: sticky;
     left: 0;
-    z-index: 1;
+    z-index: 2;
     display: flex;
     align-items: center;
     gap: var(--space-2);
