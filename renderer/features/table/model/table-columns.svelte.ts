@@ -38,7 +38,7 @@ export class TableColumns {
   /** The widths that the user set, by column name. */
   #widths = $state.raw<ReadonlyMap<string, number>>(new Map());
   /** The order of the undeclared columns on this device. */
-  places = $state.raw<readonly string[]>([]);
+  readonly #places: readonly string[];
   /** The columns that a view has chosen, in order. */
   fields = $state.raw<readonly string[] | null>(null);
 
@@ -60,7 +60,7 @@ export class TableColumns {
     this.#schema = schema;
     this.#computed = computed;
     this.#widths = new Map(Object.entries(widths).map(([name, widthPx]) => [name, clampWidth(widthPx)]));
-    this.places = places;
+    this.#places = places;
   }
 
   named(name: string): Column | undefined {
@@ -113,7 +113,7 @@ export class TableColumns {
     const specs = new Map(this.#schema.columns.map((spec) => [spec.field, spec]));
     const observed = new Map(this.#observed.map((column) => [column.name, column]));
     const nameLabel = this.nameField === undefined ? t('name') : (specs.get(this.nameField)?.label ?? this.nameField);
-    const [first, ...undeclared] = inUserOrder(this.#observed, this.places)
+    const [first, ...undeclared] = inUserOrder(this.#observed, this.#places)
       .filter(({ name }) => this.#useful.has(name) && !specs.has(name))
       .map((column) => undeclaredColumn(column, column.name || nameLabel));
     const declared = [...specs.values()]

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
 import { soon } from '../../../../../cluster/member-harness.ts';
 import { declaredTable } from './declared-table.ts';
 
@@ -87,8 +86,7 @@ test('TB-51 a number typed during an addition is based on that addition', async 
   const { editing, member, counts, settled } = await stock();
   editing.addToCount(-1);
   editing.begin('50');
-  await soon(async () => assert.equal(counts()[1], 9));
-  await setImmediate();
+  await soon(async () => assert.deepEqual([counts()[1], editing.editedCell?.row.context], [9, '{"n":9}']));
   editing.commit();
   await settled();
   assert.deepEqual(member.contexts, ['{"n":9}']);
