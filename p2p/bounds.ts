@@ -23,6 +23,8 @@ export const ACTOR_BYTES_MAX = 32;
 export const TOKEN_CHARS_MAX = 64 * 1_024;
 /** Largest value that a user may write. Repair and transfer accept larger values. */
 export const VALUE_BYTES_MAX = 1_024 * 1_024;
+/** Most keys in one batch. */
+export const BATCH_KEYS_MAX = 1_000;
 
 /** Limits for live typing: a window's unsaved text, and the window's name. */
 export const UNSAVED_BYTES_MAX = 32 * 1_024;

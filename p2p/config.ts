@@ -63,6 +63,10 @@ export interface NodeConfig extends DetectorConfig {
   readonly requestsMax: number;
   /** Memory budget of client requests, for their values and uncommitted data. A single request is always admitted. */
   readonly requestsBytesMax: number;
+  /** Most keys of batches that run at a time. Higher values make larger messages and commits, but delay single requests. */
+  readonly batchKeysAtOnce: number;
+  /** Most keys of all admitted batches. A further batch is rejected as overloaded. A single batch is always admitted. */
+  readonly batchKeysMax: number;
   /**
    * Most concurrent requests from one peer; further requests are rejected as overloaded. Foreground and background
    * requests (repair, hints, transfers) are counted separately. Twice `requestsMax`, because a peer also coordinates
@@ -110,6 +114,8 @@ export const DEFAULT_CONFIG: NodeConfig = {
   probeTimeoutMs: 1_000,
   requestsMax: 256,
   requestsBytesMax: 128 * 1024 * 1024,
+  batchKeysAtOnce: 256,
+  batchKeysMax: 16_000,
   peerRequestsMax: 512,
   peerBytesMax: 32 * 1024 * 1024,
   peersBytesMax: 128 * 1024 * 1024,

@@ -25,6 +25,7 @@ export type { StoredValue } from './replica/stored-values.ts';
 export { ALL_KEYS } from './gossip/live-typing.ts';
 export type { MergingKey } from './gossip/merge-presence.ts';
 export type * from './kernel/commands.ts';
+export { isKeyCommand } from './kernel/commands.ts';
 export type { TraceEvent } from './kernel/trace.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
 export {

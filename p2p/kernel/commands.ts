@@ -6,6 +6,27 @@ import type { IndexEntry } from '../ports.ts';
 import type { BucketName, BucketSettings, Copy, MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
 import type { WriteOrigin } from '../write-id.ts';
 
+const KEY_KINDS = ['get', 'put', 'import', 'export', 'history'] as const;
+
+/** A command that reads or writes one key, and can be part of a batch. */
+export type KeyCommand = Extract<Command, { readonly kind: (typeof KEY_KINDS)[number] }> & {
+  /** The driver makes one `BatchCommand` of the commands of a turn that have the same value. */
+  readonly batch?: symbol;
+};
+
+export function isKeyCommand(command: Command): command is KeyCommand {
+  return (KEY_KINDS as readonly string[]).includes(command.kind);
+}
+
+/**
+ * Up to `BATCH_KEYS_MAX` commands, which are admitted as one request and start in order. A batch is not atomic: each
+ * command has its own outcome, and its timeout begins when it starts.
+ */
+export interface BatchCommand {
+  readonly kind: 'batch';
+  readonly commands: readonly KeyCommand[];
+}
+
 export type Command =
   | {
       readonly kind: 'get';
@@ -388,6 +409,8 @@ export type Outcome =
   | HistoryOutcome
   | PlacementOutcome
   | RepairOutcome
+  /** The outcomes of a batch, in the order of its commands. */
+  | { readonly kind: 'batch'; readonly outcomes: readonly Outcome[] }
   | { readonly kind: 'settings'; readonly settings: BucketSettings }
   /** The peers that are merging this key. */
   | { readonly kind: 'merging'; readonly by: readonly MemberId[] }

@@ -19,7 +19,7 @@ import type {
 } from '../ports.ts';
 import type { BucketName, Dot, KeyRef, MemberId, PartitionId, WritesOfActor } from '../types.ts';
 import type { Message } from '../wire/message.ts';
-import type { Command, ElsewhereNotice, Notice, Outcome } from './commands.ts';
+import type { BatchCommand, Command, ElsewhereNotice, Notice, Outcome } from './commands.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Matches a result to the operation that requested it. Unique within a boot. */
@@ -87,7 +87,7 @@ export type StoreAnswer =
 export type StoreFailure = 'damaged' | 'read-only' | 'transient';
 
 export type Event =
-  | { readonly kind: 'client'; readonly token: Token; readonly command: Command }
+  | { readonly kind: 'client'; readonly token: Token; readonly command: Command | BatchCommand }
   | { readonly kind: 'message'; readonly from: MemberId; readonly message: Message }
   | { readonly kind: 'peer'; readonly event: PeerEvent }
   | { readonly kind: 'read'; readonly token: Token; readonly object: Uint8Array | undefined }

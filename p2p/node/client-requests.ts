@@ -2,11 +2,12 @@
  * Validates client requests, local and forwarded, against the team's settings and dispatches them to their
  * coordinators.
  */
+import { BATCH_KEYS_MAX } from '../bounds.ts';
 import { toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import type { LiveTyping } from '../gossip/live-typing.ts';
 import type { MergePresence } from '../gossip/merge-presence.ts';
-import type { Command, MemberRefusal, Outcome, Refusal, WriteOutcome } from '../kernel/commands.ts';
+import type { BatchCommand, Command, MemberRefusal, Outcome, Refusal, WriteOutcome } from '../kernel/commands.ts';
 import type { Token } from '../kernel/events.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { Usage } from '../kernel/reservations.ts';
@@ -40,6 +41,7 @@ import type { PutRouter } from '../writes/put-forward.ts';
 import { newWriteId, replyOf } from '../writes/put-forward.ts';
 import type { PutRequest } from '../writes/put-request.ts';
 import { isStrict } from '../writes/put-request.ts';
+import { BatchQueue } from './batch-queue.ts';
 import type { KeyBackups } from './key-backups.ts';
 import type { PartPacer } from './part-pacer.ts';
 
@@ -77,12 +79,16 @@ export class ClientRequests {
   readonly #fencing: Fencing;
   readonly #parts: ClientParts;
   readonly #load: Usage = { requests: 0, bytes: 0 };
+  readonly #batches: BatchQueue;
+  /** The keys of the batches that count in `#load`. */
+  #batchKeys = 0;
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: ClientParts) {
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
     this.#parts = parts;
+    this.#batches = new BatchQueue(kernel);
   }
 
   /** Requests that are unanswered or still have local disk work pending. */
@@ -90,24 +96,37 @@ export class ClientRequests {
     return this.#load.requests;
   }
 
-  execute(token: Token, command: Command): void {
-    const refusal = this.#refusal(command);
-    if (refusal !== undefined) {
-      this.#kernel.reply(token, refusal);
-      return;
-    }
-    const isOfFile = 'bucket' in command && command.bucket === PARTS_BUCKET;
-    // File requests make repair yield, but must not throttle other file parts.
-    if (isOfFile) this.#kernel.foreground += 1;
-    else this.#kernel.markForeground();
-    const reservation = new Reservation(weightOf(command), [this.#load]);
+  execute(token: Token, command: Command | BatchCommand): void {
+    const keys = command.kind === 'batch' ? command.commands.length : 0;
+    const bytes = weightOf(command);
+    const refusal = this.#refuseLoad(keys, bytes);
+    if (refusal !== undefined) return this.#kernel.reply(token, refusal);
+    this.#batchKeys += keys;
+    const reservation = new Reservation(bytes, [this.#load], () => (this.#batchKeys -= keys));
     const respond = (outcome: Outcome): void => {
       reservation.release();
       this.#kernel.reply(token, outcome);
     };
+    if (command.kind !== 'batch') return this.#start(reservation, command, respond);
+    this.#batches.add({
+      commands: command.commands,
+      start: (one, answer) => this.#start(reservation, one, answer),
+      done: (outcomes) => respond({ kind: 'batch', outcomes }),
+    });
+  }
+
+  /** Runs a single request, or one key of a batch. */
+  #start(reservation: Reservation, command: Command, respond: (outcome: Outcome) => void): void {
+    const refusal = this.#refuseState(command);
+    if (refusal !== undefined) return respond(refusal);
     const serve = (reply: (outcome: Outcome) => void): void =>
       this.#kernel.reservations.within(reservation, () => this.#serve(command, reply));
-    if (!isOfFile) return serve(respond);
+    if (!('bucket' in command && command.bucket === PARTS_BUCKET)) {
+      this.#kernel.markForeground();
+      return serve(respond);
+    }
+    // File requests make repair yield, but must not throttle other file parts.
+    this.#kernel.foreground += 1;
     const { reads, writes } = this.#parts.pace;
     const begin = (done: () => void): void =>
       serve((outcome) => {
@@ -180,15 +199,21 @@ export class ClientRequests {
     }
   }
 
-  /** Admission checks, made before any work is done. */
-  #refusal(command: Command): Refusal | MemberRefusal | undefined {
-    const { kind } = command;
-    const { config } = this.#kernel;
+  /** Admits a request before any work is done. @param keys The size of a batch, or 0. */
+  #refuseLoad(keys: number, bytes: number): Refusal | undefined {
+    if (keys > BATCH_KEYS_MAX) return { kind: 'too-large', message: `a batch may hold ${BATCH_KEYS_MAX} keys` };
+    const { requestsMax, requestsBytesMax, batchKeysMax } = this.#kernel.config;
+    const { requests } = this.#load;
+    const hasBytes = requests === 0 || this.#load.bytes + bytes <= requestsBytesMax;
+    const hasKeys = keys === 0 || this.#batchKeys === 0 || this.#batchKeys + keys <= batchKeysMax;
+    return requests < requestsMax && hasBytes && hasKeys
+      ? undefined
+      : { kind: 'overloaded', message: 'too many requests are under way; try again' };
+  }
+
+  /** Refuses what this member may not do while it is quarantined, leaving or out of the team. */
+  #refuseState({ kind }: Command): Refusal | MemberRefusal | undefined {
     const { departed } = this.#team;
-    const { requests, bytes } = this.#load;
-    const hasBytes = requests === 0 || bytes + weightOf(command) <= config.requestsBytesMax;
-    if (requests >= config.requestsMax || !hasBytes)
-      return { kind: 'overloaded', message: 'too many requests are under way; try again' };
     if (this.#fencing.isQuarantined && WRITES.has(kind)) return { kind: 'quarantined', message: this.#fencing.reason };
     if (!NEEDS_TEAM.has(kind)) return undefined;
     if (departed !== undefined) return outOfTeam(departed);
@@ -348,7 +373,8 @@ export class ClientRequests {
 }
 
 /** The memory of a command's values, in bytes. */
-function weightOf(command: Command): number {
+function weightOf(command: Command | BatchCommand): number {
+  if (command.kind === 'batch') return command.commands.reduce((sum, one) => sum + weightOf(one), 0);
   if (command.kind === 'put') return command.value?.length ?? 0;
   return command.kind === 'import' ? command.siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0) : 0;
 }

@@ -8,6 +8,7 @@ import type { NodeConfig } from '../config.ts';
 import type { MergingKey } from '../gossip/merge-presence.ts';
 import type { Transfer } from '../handoff/partition-fetcher.ts';
 import type { Command, ElsewhereNotice, Notice, Outcome } from '../kernel/commands.ts';
+import { isKeyCommand } from '../kernel/commands.ts';
 import type { Effect, Event, StoreAnswer, StoreFailure, StoreQuery, Token } from '../kernel/events.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/local-member.ts';
@@ -23,6 +24,7 @@ import { decodeMessage, encodeInPieces, encodeMessage } from '../wire/codec.ts';
 import type { Message } from '../wire/message.ts';
 import type { WritesSnapshot } from '../writes/confirmations.ts';
 import { Node, REMEMBERED_ROWS } from './node.ts';
+import { TurnRequests } from './turn-requests.ts';
 
 export interface DriverInit {
   readonly team: Team;
@@ -76,7 +78,8 @@ export class Driver {
   #freeBytes = Infinity;
   #isStopped = false;
   #isPerforming = false;
-  readonly #waiting: Event[] = [];
+  readonly #waiting: (readonly Event[])[] = [];
+  readonly #turn = new TurnRequests();
 
   private constructor(init: DriverInit, node: Node) {
     this.#init = init;
@@ -135,11 +138,12 @@ export class Driver {
   /** Expected failures are outcomes; only a bug rejects. */
   execute(command: Command): Promise<Outcome> {
     if (this.#isStopped) return Promise.resolve({ kind: 'overloaded', message: 'this member is stopping' });
-    this.#token += 1;
-    const token = this.#token;
     return new Promise((resolve) => {
-      this.#replies.set(token, resolve);
-      this.#feed({ kind: 'client', token, command });
+      const isFirst = this.#turn.isEmpty;
+      this.#turn.add(command, resolve);
+      // Requests for keys wait for the end of the turn. Any other starts at once, after those before it.
+      if (!isKeyCommand(command)) this.#feedRequests();
+      else if (isFirst) setImmediate(() => this.#feedRequests());
     });
   }
 
@@ -315,10 +319,20 @@ export class Driver {
   /** Stops processing events. Store operations in flight still complete. */
   stop(): void {
     this.#isStopped = true;
+    this.#feedRequests();
     for (const [token, resolve] of this.#replies) {
       this.#replies.delete(token);
       resolve({ kind: 'overloaded', message: 'this member is stopping' });
     }
+  }
+
+  #feedRequests(): void {
+    const events = this.#turn.take().map(({ command, respond }): Event => {
+      this.#token += 1;
+      this.#replies.set(this.#token, respond);
+      return { kind: 'client', token: this.#token, command };
+    });
+    if (events.length > 0) this.#feedAll(events);
   }
 
   #receive(from: MemberId, frame: Uint8Array): void {
@@ -330,20 +344,24 @@ export class Driver {
     }
   }
 
+  #feed(event: Event): void {
+    this.#feedAll([event]);
+  }
+
   /**
    * Serializes steps. Events raised while effects are performed are queued; otherwise an older `wake-at` could override
    * a newer one.
    */
-  #feed(event: Event): void {
+  #feedAll(events: readonly Event[]): void {
     if (this.#isStopped) return;
     if (this.#isPerforming) {
-      this.#waiting.push(event);
+      this.#waiting.push(events);
       return;
     }
     this.#isPerforming = true;
     try {
-      for (let next: Event | undefined = event; next !== undefined; next = this.#waiting.shift()) {
-        this.#perform(this.#node.step(next, this.#now()));
+      for (let next: readonly Event[] | undefined = events; next !== undefined; next = this.#waiting.shift()) {
+        this.#perform(this.#node.stepAll(next, this.#now()));
       }
     } finally {
       this.#isPerforming = false;

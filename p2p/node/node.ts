@@ -315,14 +315,22 @@ export class Node {
   }
 
   step(event: Event, now: Now): readonly Effect[] {
+    return this.stepAll([event], now);
+  }
+
+  /** Handles several events in one step, so that their keys share messages and commits. */
+  stepAll(events: readonly Event[], now: Now): readonly Effect[] {
     this.#noticeSleep(now);
     this.core.kernel.now = now;
-    try {
-      this.#handle(event);
-    } catch (error) {
-      if (!(error instanceof MalformedError)) throw error;
-      const from = event.kind === 'message' || event.kind === 'credentials' ? event.from : this.core.team.self;
-      this.core.kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
+    for (const event of events) {
+      try {
+        this.#handle(event);
+      } catch (error) {
+        this.#reject(
+          event.kind === 'message' || event.kind === 'credentials' ? event.from : this.core.team.self,
+          error,
+        );
+      }
     }
     return this.#finish();
   }
@@ -334,6 +342,12 @@ export class Node {
       ...this.#replica.load(),
       clientRequests: this.#clients.underWay,
     };
+  }
+
+  /** Traces malformed input, and rethrows any other error. */
+  #reject(from: string, error: unknown): void {
+    if (!(error instanceof MalformedError)) throw error;
+    this.core.kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
   }
 
   #handle(event: Event): void {
