@@ -1,6 +1,6 @@
 /** Runs a plan's operations as clients that know only the replies they receive. */
 import { NO_RETRY } from '../../p2p/causality/replaced-writes.ts';
-import type { Command, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
+import type { Command, ExportOutcome, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { checkCopies, checkHolders, isRingMoving } from './checkers/copies.ts';
@@ -12,13 +12,15 @@ import { watchPartial } from './checkers/partial.ts';
 import type { Progress } from './checkers/progress.ts';
 import { watchVersions } from './checkers/versions.ts';
 import { exportBucket } from './exporting.ts';
+import type { Prepare, Request, WithMember } from './groups.ts';
+import { Groups } from './groups.ts';
 import type { History, WriteRecord } from './history.ts';
 import type { SimMember } from './member.ts';
 import { edited, editOf } from './papers.ts';
 import type { PagedCommand } from './paging.ts';
 import { pageThrough } from './paging.ts';
 import type { Simulator } from './simulator.ts';
-import type { Operation } from './step.ts';
+import type { Group, Operation } from './step.ts';
 import { demand } from './violation.ts';
 
 /** What a client knows of a key: a context, and the writes that were returned with it. */
@@ -43,13 +45,20 @@ export class Clients {
   readonly #sim: Simulator;
   readonly #history: History;
   readonly #progress: Progress;
+  readonly #groups: Groups;
   readonly #known = new Map<string, Known>();
 
   constructor(sim: Simulator, history: History, progress: Progress) {
     this.#sim = sim;
     this.#history = history;
     this.#progress = progress;
+    this.#groups = new Groups(sim.queue);
     for (const { name, settings } of sim.options.buckets) history.settings.set(name, [settings]);
+  }
+
+  /** True while a batch awaits its reply. Its keys may start long after it was sent. */
+  get hasBatches(): boolean {
+    return this.#groups.underWay > 0;
   }
 
   perform(operation: Operation, done: Done = () => undefined): void {
@@ -210,28 +219,33 @@ export class Clients {
   /** Imports a backup that is a few seconds old. Writes that the key still has, or has replaced, are unaffected. */
   #import(operation: Operation, ref: KeyRef, done: Done): void {
     const { bucket, key } = ref;
-    this.#near(operation.member)?.execute({ kind: 'export', bucket, key }, (backup) => {
+    const restore = ({ context, siblings }: ExportOutcome): Request => {
+      this.#history.imported(ref, siblings);
+      const stale = operation.sloppy === true && { acceptsStale: true };
+      return { command: { kind: 'import', bucket, key, context, siblings, dryRun: false, ...stale }, answer: done };
+    };
+    const answer: Done = (backup) => {
       if (backup?.kind !== 'exported') return done(backup);
-      const { context, siblings } = backup;
-      return this.#sim.queue.after(BACKUP_AGE_MS, () => {
-        const member = this.isStopped
-          ? undefined
-          : (this.#sim.running().find(({ name }) => name > operation.member) ?? this.#near(operation.member));
-        if (member !== undefined) this.#history.imported(ref, siblings);
-        member?.execute(
-          {
-            kind: 'import',
-            bucket,
-            key,
-            context,
-            siblings,
-            dryRun: false,
-            ...(operation.sloppy === true && { acceptsStale: true }),
+      return this.#sim.queue.after(BACKUP_AGE_MS, () =>
+        this.#send(
+          operation.group && { ...operation.group, name: `${operation.group.name} import` },
+          () => restore(backup),
+          (send) => {
+            const member =
+              this.#sim.running().find(({ name }) => name > operation.member) ?? this.#near(operation.member);
+            if (member !== undefined && !this.isStopped) send(member);
           },
-          done,
-        );
-      });
-    });
+        ),
+      );
+    };
+    this.#send(
+      operation.group,
+      () => ({ command: { kind: 'export', bucket, key }, answer }),
+      (send) => {
+        const member = this.#near(operation.member);
+        if (member !== undefined) send(member);
+      },
+    );
   }
 
   #page(operation: Operation, command: PagedCommand, done: Done): void {
@@ -272,11 +286,31 @@ export class Clients {
   }
 
   #ask(operation: Operation, command: Command, done: Done): void {
-    const member = this.#near(operation.member);
-    if (member === undefined) {
-      this.#sim.queue.after(ALONE_MS, () => this.#ask(operation, command, done));
-      return;
-    }
+    this.#send(
+      operation.group,
+      (member) => ({ command, answer: this.#watch(operation, member, command, done) }),
+      (send) => this.#withNear(operation.member, send),
+    );
+  }
+
+  /** Sends a request at once, or together with the rest of its group. */
+  #send(group: Group | undefined, prepare: Prepare, withMember: WithMember): void {
+    if (group !== undefined) return this.#groups.add(group, prepare, withMember);
+    withMember((member) => {
+      const { command, answer } = prepare(member);
+      member.execute(command, answer);
+    });
+  }
+
+  /** Waits until some member is running. */
+  #withNear(name: string, send: (member: SimMember) => void): void {
+    const member = this.#near(name);
+    if (member === undefined) this.#sim.queue.after(ALONE_MS, () => this.#withNear(name, send));
+    else send(member);
+  }
+
+  /** Starts the checkers of a request, and returns the callback for its outcome. */
+  #watch(operation: Operation, member: SimMember, command: Command, done: Done): Done {
     const judge = this.#progress.begin(operation);
     const judgeFound =
       command.kind === 'get'
@@ -298,7 +332,7 @@ export class Clients {
           )
         : undefined;
     const judgePartial = watchPartial(this.#sim, member, command.kind === 'list' ? command.bucket : undefined);
-    member.execute(command, (outcome) => {
+    return (outcome) => {
       const mayRefuse = this.#sim.hadClones || member.node?.core.fencing.epoch.isSure === false;
       demand(
         outcome?.kind !== 'quarantined' || mayRefuse,
@@ -315,7 +349,7 @@ export class Clients {
       if (isMissing && command.kind === 'get')
         judgeFound?.(keyRef(command.bucket, command.key, this.#sim.options.partitions));
       done(outcome);
-    });
+    };
   }
 
   /** The named member if it is running, otherwise the next running member. */

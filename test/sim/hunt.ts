@@ -18,6 +18,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       joinerCrashes: false,
       crowds: false,
       papers: false,
+      batches: false,
       without: ['absence'],
       ...more,
     });

@@ -56,6 +56,13 @@ export interface Papers {
   readonly released: readonly string[];
 }
 
+/** Options for the batches of a run; see `batch-draws.ts`. */
+export interface Batches {
+  readonly count: number;
+  /** The number of keys that only batches use. */
+  readonly moreKeys: number;
+}
+
 /** The options from which the plan is generated. */
 export interface Swarm extends SimOptions {
   readonly keys: number;
@@ -81,6 +88,7 @@ export interface Swarm extends SimOptions {
   readonly losesWriter: boolean;
   /** Texts for members to auto-merge. */
   readonly papers: Papers | undefined;
+  readonly batches: Batches | undefined;
 }
 
 /** Weights of operations. */

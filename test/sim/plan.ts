@@ -3,6 +3,7 @@
  * can be shrunk (`shrink.ts`) and printed.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
+import { drawGroups } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -31,6 +32,9 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawEdits(swarm, names),
     ...drawRingChanges(swarm, names),
     ...drawLostWriter(swarm, names),
+    ...drawGroups(swarm, names, (random, client, value) =>
+      drawOperation(swarm, random, { atMs: 0, names, client, value, hasId: random.chance(swarm.idShare) }),
+    ),
   ];
   for (let client = 1; client <= swarm.clients; client += 1) {
     const random = new SeededRandom(swarm.seed, `client ${client}`);
@@ -216,6 +220,7 @@ function optionsOf(swarm: Swarm): Plan['options'] {
     crashesJoiners: _crashes,
     ringChanges: _changes,
     losesWriter: _loses,
+    batches: _batches,
     papers,
     ...options
   } = swarm;

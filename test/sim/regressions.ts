@@ -219,7 +219,8 @@ const BEFORE_FOLDERS: readonly Regression[] = [
   },
 ];
 
-export const REGRESSIONS: readonly Regression[] = [
+/** These seeds predate batches. */
+const BEFORE_BATCHES: readonly Regression[] = [
   ...BEFORE_FOLDERS.map(({ more, ...one }) => ({ ...one, more: { ...more, folders: false } })),
   {
     seed: 9_000_083,
@@ -268,3 +269,8 @@ export const REGRESSIONS: readonly Regression[] = [
       'no fault of the engine: an answer took a second without a fault, its sender was in doubt, and a list was asked to be whole',
   },
 ];
+
+export const REGRESSIONS: readonly Regression[] = BEFORE_BATCHES.map(({ more, ...one }) => ({
+  ...one,
+  more: { ...more, batches: false },
+}));

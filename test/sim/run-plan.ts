@@ -149,6 +149,8 @@ export class Run {
     if (sim.options.lastingCut !== undefined) checkProgressUnderCut(sim, clients, sim.options.lastingCut);
     const healedMs = sim.queue.nowMs;
     sim.run(ENDING_MS);
+    // Each batch has a deadline (`member.ts`), which bounds this wait.
+    while (clients.hasBatches) sim.run(ENDING_MS);
     this.#agree(healedMs, '');
     this.convergedMs = sim.queue.nowMs - healedMs;
     this.#merge();

@@ -1,7 +1,7 @@
 /**
  * Shrinks a failing plan by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
- * Input", 2002, section 3). It removes steps in halves, quarters and so on down to single steps, and then noisy
- * options, as long as the same invariant still fails.
+ * Input", 2002, section 3). It removes steps in halves, quarters and so on down to single steps, and then batching and
+ * noisy options, as long as the same invariant still fails.
  */
 import { performance } from 'node:perf_hooks';
 import type { SimOptions } from './options.ts';
@@ -49,6 +49,7 @@ export function shrink(plan: Plan, tamper: () => Tamper, withinMs: number): Shru
   for (let size = 0; size !== best.plan.steps.length;) {
     size = best.plan.steps.length;
     dropSteps(() => best.plan, attempt);
+    ungroup(() => best.plan, attempt);
     calm(() => best.plan, attempt);
   }
   return best;
@@ -65,6 +66,20 @@ function dropSteps(current: () => Plan, attempt: (candidate: Plan) => boolean): 
       const left = without(steps, Math.max(0, from), from + length);
       if (left.length < steps.length) attempt({ options, steps: left });
     }
+  }
+}
+
+/** Sends the operations of each group as single requests. */
+function ungroup(current: () => Plan, attempt: (candidate: Plan) => boolean): void {
+  const nameOf = (step: Step): string | undefined => (step.type === 'operation' ? step.group?.name : undefined);
+  for (const name of new Set(current().steps.flatMap((step) => nameOf(step) ?? []))) {
+    const { options, steps } = current();
+    const single = (step: Step): Step => {
+      if (step.type !== 'operation' || nameOf(step) !== name) return step;
+      const { group: _, ...operation } = step;
+      return operation;
+    };
+    attempt({ options, steps: steps.map(single) });
   }
 }
 

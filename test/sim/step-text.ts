@@ -4,6 +4,7 @@
  *     team 5 seed=17 loss=0.1
  *     bucket notes n=3 r=quorum w=all lww
  *     at 1.25 put ada notes/k1 w12 as=c2 seen=c2 w=quorum
+ *     at 1.5 get ben notes/k1 batch=g1
  *     at 2 partition ada ben / cleo for=3.5
  *     at 4 join fay
  *
@@ -219,6 +220,7 @@ function operationText(operation: Operation): string {
     option('r', r),
     option('timeout', timeoutMs),
     option('retries', retries === 0 ? undefined : retries),
+    operation.group === undefined ? '' : option(operation.group.kind, operation.group.name),
     hasId ? '' : 'no-id',
     sloppy === undefined ? '' : sloppy ? 'sloppy' : 'strict',
     settings === undefined ? '' : settingsText(settings),
@@ -233,6 +235,7 @@ function parseOperation(atMs: number, words: Words): Operation {
   const hasKey = !['list', 'conflicts', 'buckets', 'set-bucket', 'export'].includes(verb ?? '');
   const w = isSetting ? undefined : quorumOf(named.get('w'));
   const r = isSetting ? undefined : quorumOf(named.get('r'));
+  const batch = named.get('batch');
   return {
     type: 'operation',
     atMs,
@@ -250,6 +253,7 @@ function parseOperation(atMs: number, words: Words): Operation {
     hasId: !plain.includes('no-id'),
     sloppy: isSetting || !(plain.includes('strict') || plain.includes('sloppy')) ? undefined : plain.includes('sloppy'),
     settings: isSetting ? parseSettings(words) : undefined,
+    ...(batch !== undefined && { group: { kind: 'batch', name: batch } }),
   };
 }
 

@@ -30,6 +30,12 @@ export type Verb =
   | 'import'
   | 'history';
 
+/** Operations of one group that issue a command at the same instant share a `batch` command. */
+export interface Group {
+  readonly kind: 'batch';
+  readonly name: string;
+}
+
 export interface Operation {
   readonly type: 'operation';
   readonly atMs: number;
@@ -55,6 +61,7 @@ export interface Operation {
    */
   readonly hasId: boolean;
   readonly settings: Partial<BucketSettings> | undefined;
+  readonly group?: Group;
 }
 
 /**

@@ -3,6 +3,7 @@
  * operations, because a feature that is always on can mask the bugs that others would expose.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
+import { drawBatches } from './batch-draws.ts';
 import { asFolder, drawFolder, drawLoss } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
 import { NAMES, QUIET } from './options.ts';
@@ -60,6 +61,8 @@ export interface DrawMore {
   readonly devices?: boolean;
   /** Adds a bucket with the settings of the window's folders. `true`: all runs; `false`: none; default: some. */
   readonly folders?: boolean;
+  /** Adds batches. `true`: all runs; `false`: none; default: most. */
+  readonly batches?: boolean;
 }
 
 export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
@@ -103,6 +106,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     lastingCut,
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
+    batches: drawBatches(seed, more.batches),
     released: papers?.released ?? [],
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),
     histories: more.exports === false ? 0 : drawHistories(new SeededRandom(seed, 'histories')),

@@ -2,7 +2,7 @@
  * The trace of a run. Every event is hashed, which shows whether two runs were identical. Text lines are produced only
  * on request.
  */
-import type { Outcome } from '../../p2p/kernel/commands.ts';
+import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event } from '../../p2p/kernel/events.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import type { EventQueue } from './queue.ts';
@@ -77,12 +77,8 @@ export class Trace {
 
 function eventText(event: Event): string | undefined {
   switch (event.kind) {
-    case 'client': {
-      const { command } = event;
-      if (command.kind === 'put')
-        return `? put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
-      return `? ${command.kind} ${'key' in command ? `${command.bucket}/${command.key}` : ''}`;
-    }
+    case 'client':
+      return `? ${commandText(event.command)}`;
     case 'message':
       return `< ${event.from} ${messageText(event.message)}`;
     case 'peer':
@@ -94,6 +90,13 @@ function eventText(event: Event): string | undefined {
     default:
       return undefined;
   }
+}
+
+function commandText(command: Command): string {
+  if (command.kind === 'batch') return `batch [${command.commands.map(commandText).join('; ')}]`;
+  if (command.kind === 'put')
+    return `put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
+  return `${command.kind} ${'key' in command ? `${command.bucket}/${command.key}` : ''}`;
 }
 
 function messageText(message: Message): string {
@@ -115,6 +118,8 @@ function outcomeText(outcome: Outcome): string {
       return `written, ${outcome.acks} of ${outcome.needed}: ${outcome.copies.map(({ member, role }) => `${member}${role === 'fallback' ? '*' : ''}`).join(' ')}`;
     case 'read':
       return `read ${outcome.siblings.map(({ value, dot }) => `${value === undefined ? '(deleted)' : new TextDecoder().decode(value)}@${dot}`).join(' | ')}`;
+    case 'batch':
+      return `batch [${outcome.outcomes.map(outcomeText).join('; ')}]`;
     case 'unreachable':
       return `unreachable, ${outcome.acks} of ${outcome.needed}`;
     default:
