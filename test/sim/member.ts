@@ -5,7 +5,7 @@
  *     pause    the process is frozen; its events are queued and delivered late
  *     suspend  the machine is frozen; its connections close and its monotonic clock stops
  */
-import type { Command, Notice, Outcome } from '../../p2p/kernel/commands.ts';
+import type { BatchCommand, Command, Notice, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now, StoreFailure } from '../../p2p/kernel/events.ts';
 import type { NodeInit } from '../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../p2p/node/node.ts';
@@ -199,7 +199,7 @@ export class SimMember {
     this.#end();
   }
 
-  execute(command: Command, answer: Answer): void {
+  execute(command: Command | BatchCommand, answer: Answer): void {
     this.#token += 1;
     const token = this.#token;
     this.#answers.set(token, answer);

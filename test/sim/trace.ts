@@ -2,7 +2,7 @@
  * The trace of a run. Every event is hashed, which shows whether two runs were identical. Text lines are produced only
  * on request.
  */
-import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
+import type { BatchCommand, Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event } from '../../p2p/kernel/events.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import type { EventQueue } from './queue.ts';
@@ -92,7 +92,7 @@ function eventText(event: Event): string | undefined {
   }
 }
 
-function commandText(command: Command): string {
+function commandText(command: Command | BatchCommand): string {
   if (command.kind === 'batch') return `batch [${command.commands.map(commandText).join('; ')}]`;
   if (command.kind === 'put')
     return `put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
