@@ -34,7 +34,7 @@ import { Rumours } from './rumours.ts';
  */
 const CONTACTS_PER_MERGING_CHECK = 32;
 
-type GossipMessage = MessageOf<
+export type GossipMessage = MessageOf<
   'heartbeat' | 'gossip-beat' | 'gossip-ranges' | 'gossip-briefs' | 'gossip-delta' | 'gossip-raised' | 'gossip-life'
 >;
 type Beat = Pick<MessageOf<'gossip-beat'>, 'heartbeat' | 'boot' | 'root' | 'raised' | 'minEpoch' | 'isSure' | 'news'>;

@@ -15,6 +15,7 @@ import type { Message } from '../wire/message.ts';
 import type { Notice, Outcome } from './commands.ts';
 import type { Effect, Now, StoreAnswer, StoreFailure, StoreQuery, Token } from './events.ts';
 import { Calendar } from './calendar.ts';
+import { Outbox } from './outbox.ts';
 import { Reservations } from './reservations.ts';
 import { TimerQueue } from './timer-queue.ts';
 
@@ -38,6 +39,8 @@ export interface PeerHooks {
   /** Filters outgoing messages while the store is quarantined. */
   readonly maySend: (message: Pick<Message, 'kind'>) => boolean;
   readonly isConnected: (member: MemberId) => boolean;
+  readonly acceptsBatches: (member: MemberId) => boolean;
+  readonly self: () => MemberId;
   readonly replied: (member: MemberId, kind: ReplyMessage['kind'], tookMs: number) => void;
 }
 
@@ -47,11 +50,12 @@ export interface PeerHooks {
  */
 export type ReadFailure = 'damaged' | 'unreadable';
 export type ReadDone = (object: Uint8Array | undefined, failure: ReadFailure | undefined) => void;
+type CommitDone = (result: CommitResult) => void;
 
 type Continuation =
   | { readonly kind: 'read'; readonly done: ReadDone }
   | { readonly kind: 'query'; readonly done: (answer: StoreAnswer | undefined) => void }
-  | { readonly kind: 'commit'; readonly done: (result: CommitResult) => void };
+  | { readonly kind: 'commit'; readonly dones: readonly CommitDone[] };
 
 /** `reply` is `undefined` if the peer was lost, or if it rejected the request as overloaded. */
 export type Replied = (reply: ReplyMessage | undefined, isOverloaded: boolean) => void;
@@ -69,6 +73,8 @@ interface PendingRequest {
 
 /** How long after a foreground request this member counts as busy. */
 const FOREGROUND_BUSY_MS = 100;
+/** Keys stop joining a commit at this size, so that the store can put other writes in between. */
+const COMMIT_BYTES_MAX = 1024 * 1024;
 
 export class Kernel {
   readonly config: NodeConfig;
@@ -90,7 +96,7 @@ export class Kernel {
   /** Called with each batch before it is sent to the store. */
   onBatch: (batch: readonly Mutation[]) => void = () => undefined;
   readonly #peers: PeerHooks;
-  #effects: Effect[] = [];
+  readonly #outbox: Outbox<CommitDone>;
   #token = 0;
   #request: number;
   readonly #waiting = new Map<Token, Continuation>();
@@ -103,6 +109,7 @@ export class Kernel {
     this.identity = identity;
     this.random = random;
     this.#peers = peers;
+    this.#outbox = new Outbox(peers.acceptsBatches);
     this.#request = random.uint32();
   }
 
@@ -112,22 +119,29 @@ export class Kernel {
   }
 
   emit(effect: Effect): void {
-    this.#effects.push(effect);
+    this.#outbox.add(effect);
   }
 
   /** Returns and clears the effects of the current step. */
   takeEffects(): Effect[] {
-    const effects = this.#effects;
-    this.#effects = [];
-    return effects;
+    return this.#outbox.take();
   }
 
   send(to: MemberId, lane: Lane, message: Message): void {
-    if (this.#peers.maySend(message)) this.emit({ kind: 'send', to, lane, message });
+    if (this.#peers.maySend(message)) this.#outbox.send(to, lane, message);
   }
 
   reply(token: Token, outcome: Outcome): void {
     this.emit({ kind: 'reply', token, outcome });
+  }
+
+  /**
+   * Traces malformed input, so that the step can go on with other keys. Rethrows any other error.
+   * @param from `undefined` if the input came from this member.
+   */
+  reject(from: MemberId | undefined, error: unknown): void {
+    if (!(error instanceof MalformedError)) throw error;
+    this.emit({ kind: 'trace', event: { kind: 'rejected', from: from ?? this.#peers.self(), reason: error.message } });
   }
 
   /** Emits a notice. It is built only if there is a listener. */
@@ -145,10 +159,27 @@ export class Kernel {
     this.emit({ kind: 'query', token, query });
   }
 
-  commit(batch: readonly Mutation[], done: (result: CommitResult) => void): void {
+  commit(batch: readonly Mutation[], done: CommitDone): void {
     this.onBatch(batch);
-    const token = this.#await({ kind: 'commit', done: this.reservations.held(done) });
+    const token = this.#await({ kind: 'commit', dones: [this.reservations.held(done)] });
     this.emit({ kind: 'commit', token, batch });
+  }
+
+  /**
+   * Commits the change of one key together with those of other keys in this step. They succeed or fail together.
+   * @param bytes The size of the objects in `batch`.
+   */
+  commitTogether(batch: readonly Mutation[], bytes: number, done: CommitDone): void {
+    this.onBatch(batch);
+    let open = this.#outbox.openCommit;
+    if (open === undefined || open.bytes + bytes > COMMIT_BYTES_MAX) {
+      open = { batch: [], dones: [], bytes: 0 };
+      this.emit({ kind: 'commit', token: this.#await({ kind: 'commit', dones: open.dones }), batch: open.batch });
+      this.#outbox.openCommit = open;
+    }
+    open.batch.push(...batch);
+    open.dones.push(this.reservations.held(done));
+    open.bytes += bytes;
   }
 
   /** Sends a request to a peer. The caller is responsible for the timeout. */
@@ -214,7 +245,13 @@ export class Kernel {
     invariant(continuation.kind === 'commit', 'a commit was answered as something else');
     if (!result.ok) this.readOnly = result.readOnly ? result.message : this.readOnly;
     else this.readOnly = undefined;
-    continuation.done(result);
+    for (const done of continuation.dones) {
+      try {
+        done(result);
+      } catch (error) {
+        this.reject(undefined, error);
+      }
+    }
   }
 
   /** Fails a pending store operation of any kind. */
@@ -237,9 +274,8 @@ export class Kernel {
     try {
       pending.done(isOverloaded ? undefined : reply, isOverloaded);
     } catch (error) {
-      if (!(error instanceof MalformedError)) throw error;
+      this.reject(from, error);
       // Reply handlers decode before any side effect, so a malformed reply can be treated as no reply.
-      this.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
       pending.done(undefined, false);
     }
   }

@@ -8,6 +8,7 @@
 import { Fencing } from '../fencing/fencing.ts';
 import type { KernelInit } from '../kernel/kernel.ts';
 import { Kernel } from '../kernel/kernel.ts';
+import { BatchPeers } from '../membership/batch-peers.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
 import type { TeamInit } from '../membership/team-state.ts';
 import { TeamState } from '../membership/team-state.ts';
@@ -23,11 +24,14 @@ export class Core {
   readonly team: TeamState;
   readonly fencing: Fencing;
   readonly peerStats: PeerStats;
+  readonly batchPeers: BatchPeers;
 
   constructor(init: CoreInit) {
     this.kernel = new Kernel(init, {
       maySend: (message) => !this.fencing.isQuarantined || isGossip(message),
       isConnected: (member) => this.team.detector.isConnected(member),
+      acceptsBatches: (member) => this.batchPeers.accepts(member),
+      self: () => this.team.self,
       replied: (member, kind, tookMs) => {
         const { nowMs } = this.kernel.now;
         this.team.detector.answered(member, tookMs <= init.config.probeTimeoutMs, nowMs, nowMs - tookMs);
@@ -36,6 +40,7 @@ export class Core {
     });
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
+    this.batchPeers = new BatchPeers(this.kernel);
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }
 }

@@ -15,7 +15,7 @@ import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/
 import { encodeRecords } from '../membership/roster.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Clock, Gate, Random, Signer, Store, Transport } from '../ports.ts';
-import { CorruptRecordError, hintBytesAtMost, StoreReadOnlyError, totalHintBytes } from '../ports.ts';
+import { CorruptRecordError, hintBytesAtMost, PARTS_BUCKET, StoreReadOnlyError, totalHintBytes } from '../ports.ts';
 import type { DamageCounts } from '../repair/corruption-repair.ts';
 import type { HintQuotaSnapshot } from '../replica/hint-quota.ts';
 import type { CollectionSnapshot } from '../tombstones/tombstone-collector.ts';
@@ -63,6 +63,11 @@ export interface TransfersSnapshot {
   readonly keysMoved: number;
   readonly underWay: readonly Transfer[];
 }
+
+type ReadEffect = Extract<Effect, { readonly kind: 'read' }>;
+
+/** Bounds the memory of the objects that one step receives from the store. */
+const READ_BYTES_MAX = 1024 * 1024;
 
 export class Driver {
   readonly gate: Gate;
@@ -369,7 +374,33 @@ export class Driver {
   }
 
   #perform(effects: readonly Effect[]): void {
-    for (const effect of effects) this.#performOne(effect);
+    const reads: ReadEffect[] = [];
+    for (const effect of effects) {
+      // A part is read from its own file, and other reads must not wait for that.
+      if (effect.kind === 'read' && effect.ref.bucket !== PARTS_BUCKET) reads.push(effect);
+      else this.#performOne(effect);
+    }
+    if (reads.length > 0) void this.#read(reads);
+  }
+
+  /** Feeds the results in one step, or in several if the objects are large. */
+  async #read(reads: readonly ReadEffect[]): Promise<void> {
+    let events: Event[] = [];
+    let bytes = 0;
+    for (const { token, ref } of reads) {
+      if (bytes >= READ_BYTES_MAX) {
+        this.#feedAll(events);
+        [events, bytes] = [[], 0];
+      }
+      try {
+        const object = await this.#init.store.read(ref);
+        events.push({ kind: 'read', token, object });
+        bytes += object?.length ?? 0;
+      } catch (error) {
+        events.push(storeFailed(token, error));
+      }
+    }
+    this.#feedAll(events);
   }
 
   #performOne(effect: Effect): void {
@@ -381,11 +412,7 @@ export class Driver {
       case 'introduce':
         return this.#performNetwork(effect);
       case 'read':
-        return this.#await(effect.token, store.read(effect.ref), (object) => ({
-          kind: 'read',
-          token: effect.token,
-          object,
-        }));
+        return void this.#read([effect]);
       case 'query':
         return this.#await(effect.token, runQuery(store, effect.query), (answer) => ({
           kind: 'answered',
@@ -455,6 +482,10 @@ export class Driver {
       frame = encode(message);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
+      if (message.kind === 'batch') {
+        for (const one of message.messages) this.#encoded(one, encode, send);
+        return;
+      }
       this.#init.trace?.({
         kind: 'rejected',
         from: this.#node.core.team.self,
@@ -468,10 +499,7 @@ export class Driver {
   #await<T>(token: Token, promise: Promise<T>, eventOf: (value: T) => Event): void {
     promise.then(
       (value) => this.#feed(eventOf(value)),
-      (error: unknown) => {
-        const message = error instanceof Error ? error.message : String(error);
-        this.#feed({ kind: 'store-failed', token, failure: failureOf(error), message });
-      },
+      (error: unknown) => this.#feed(storeFailed(token, error)),
     );
   }
 
@@ -484,6 +512,11 @@ export class Driver {
 function verdictOf({ roster }: TeamState, member: MemberId): Uint8Array {
   const records = roster.verdict(member);
   return records.length === 0 ? new Uint8Array() : encodeRecords(records);
+}
+
+function storeFailed(token: Token, error: unknown): Event {
+  const message = error instanceof Error ? error.message : String(error);
+  return { kind: 'store-failed', token, failure: failureOf(error), message };
 }
 
 function failureOf(error: unknown): StoreFailure {

@@ -5,9 +5,9 @@
  * Invariants: each step completes before the next begins; every client request gets exactly one reply; only a bug
  * throws from `step`, never input from a peer or a user.
  */
-import { MalformedError } from '../bytes/byte-reader.ts';
 import { COLLECTION_ROWS } from '../fencing/collection-epoch.ts';
 import { ChangeFeed } from '../gossip/change-feed.ts';
+import type { GossipMessage } from '../gossip/gossip.ts';
 import { Gossip } from '../gossip/gossip.ts';
 import { LiveTyping } from '../gossip/live-typing.ts';
 import { MergePresence } from '../gossip/merge-presence.ts';
@@ -326,10 +326,7 @@ export class Node {
       try {
         this.#handle(event);
       } catch (error) {
-        this.#reject(
-          event.kind === 'message' || event.kind === 'credentials' ? event.from : this.core.team.self,
-          error,
-        );
+        this.core.kernel.reject('from' in event ? event.from : undefined, error);
       }
     }
     return this.#finish();
@@ -342,12 +339,6 @@ export class Node {
       ...this.#replica.load(),
       clientRequests: this.#clients.underWay,
     };
-  }
-
-  /** Traces malformed input, and rethrows any other error. */
-  #reject(from: string, error: unknown): void {
-    if (!(error instanceof MalformedError)) throw error;
-    this.core.kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
   }
 
   #handle(event: Event): void {
@@ -397,10 +388,28 @@ export class Node {
   }
 
   #receive(from: string, message: Message): void {
-    if (!this.core.team.isPeer(from)) return;
-    if (this.core.fencing.isQuarantined && !isGossip(message)) return;
-    if (message.kind !== 'heartbeat') this.core.team.detector.heardDirectly(from, this.core.kernel.now.nowMs);
+    const { team, fencing, kernel } = this.core;
+    if (!team.isPeer(from)) return;
+    if (fencing.isQuarantined && !isGossip(message)) return;
+    if (message.kind !== 'heartbeat') team.detector.heardDirectly(from, kernel.now.nowMs);
     if (this.#gossip.receive(from, message)) return;
+    const requests: CountedRequest[] = [];
+    for (const one of message.kind === 'batch' ? message.messages : [message]) {
+      try {
+        this.#dispatch(from, one, requests);
+      } catch (error) {
+        kernel.reject(from, error);
+      }
+    }
+    this.peerLimiter.take(from, requests, (request, answer) => this.#serve(from, request, answer));
+  }
+
+  /** Handles a message, or adds it to `requests` if it has to be admitted first. */
+  #dispatch(
+    from: string,
+    message: Exclude<Message, GossipMessage | MessageOf<'batch'>>,
+    requests: CountedRequest[],
+  ): void {
     if (this.#isOfExchange(message)) this.#turns.extend(from, message.kind.endsWith('-reply'));
     if (message.kind === 'replicate' && this.#isHint(message)) this.#turns.serve(from);
     if ('readEpoch' in message && this.core.fencing.epoch.isBefore(message.readEpoch))
@@ -411,8 +420,9 @@ export class Node {
     if (message.kind === 'follow' || message.kind === 'changed') return this.#changeFeed.receive(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
     if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
-    if (!isCounted(message)) return this.core.kernel.finishRequest(from, message);
-    this.peerLimiter.take(from, message, (answer) => this.#serve(from, message, answer));
+    if (message.kind === 'accepts-batches') return this.core.batchPeers.receive(from, message);
+    if (isCounted(message)) requests.push(message);
+    else this.core.kernel.finishRequest(from, message);
   }
 
   /**
@@ -527,8 +537,10 @@ export class Node {
     const { member } = event;
     const { now } = this.core.kernel;
     const { detector } = this.core.team;
-    if (event.kind === 'connected' || event.kind === 'moved' || event.kind === 'disconnected')
+    if (event.kind === 'connected' || event.kind === 'moved' || event.kind === 'disconnected') {
+      this.core.batchPeers.forget(member);
       this.partitionHandoff.connectionChanged(member);
+    }
     switch (event.kind) {
       case 'connected':
         if (!this.core.team.isPeer(member)) return this.members.departures.notify(member);

@@ -13,12 +13,12 @@
  * Invariants: no account exceeds its limits, except for a single oversized request; a reservation is released once,
  * however often `answer` is called.
  */
-import { MalformedError } from '../bytes/byte-reader.ts';
 import type { Answer, Kernel, ReplyMessage } from '../kernel/kernel.ts';
 import type { Usage } from '../kernel/reservations.ts';
 import { Reservation } from '../kernel/reservations.ts';
 import { PARTS_BUCKET } from '../ports.ts';
 import type { MemberId } from '../types.ts';
+import type { RequestCost } from '../wire/declare.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import { costOf } from '../wire/message.ts';
 import type { PartPacer } from './part-pacer.ts';
@@ -29,6 +29,21 @@ import { ResponseBudget } from './response-budget.ts';
  * Delay of scan replies during foreground activity. With 2 × 16 keys in flight, it allows about 1,200 keys per second.
  */
 const REST_MS = 25;
+/** The memory that each further request of a batch takes, apart from its object. */
+const KEY_BYTES = 2_048;
+
+type Work = (request: CountedRequest, answer: Answer) => void;
+
+interface Costed {
+  readonly request: CountedRequest;
+  readonly cost: RequestCost;
+}
+
+/** The part of an admission that each of its requests needs. */
+interface Admission {
+  readonly answered: () => void;
+  readonly grant: Grant | undefined;
+}
 
 export class PeerLimiter {
   readonly #kernel: Kernel;
@@ -50,17 +65,30 @@ export class PeerLimiter {
   }
 
   /**
+   * Admits the requests of one message. The writes of an account count as one request, and so do its reads.
    * @param work Must call `answer`, now or in a later step. Over the limit it does not run, and the peer is notified.
    */
-  take(from: MemberId, request: CountedRequest, work: (answer: Answer) => void): void {
-    const { account, lane, bytes, answerBytes, isScan } = costOf(request, this.#kernel.config.objectBytesMax);
+  take(from: MemberId, requests: readonly CountedRequest[], work: Work): void {
+    const all = requests.map((request) => ({ request, cost: costOf(request, this.#kernel.config.objectBytesMax) }));
+    if (all.length <= 1) return this.#admit(from, all, work);
+    // Reads may wait for the response budget. Writes must neither wait with them nor be overtaken.
+    for (const isRead of [false, true])
+      for (const account of ['people', 'upkeep'])
+        this.#admit(
+          from,
+          all.filter(({ cost }) => cost.account === account && cost.answerBytes > 0 === isRead),
+          work,
+        );
+  }
+
+  #admit(from: MemberId, all: readonly Costed[], work: Work): void {
+    const [first] = all;
+    if (first === undefined) return;
+    const { account } = first.cost;
     const name = `${account} ${from}`;
     const load = this.#loads.get(name) ?? { requests: 0, bytes: 0 };
-    if (!this.#fits(load, bytes)) {
-      this.#kernel.emit({ kind: 'trace', event: { kind: 'overloaded', from } });
-      if (request.id !== 0) this.#kernel.send(from, lane, { kind: 'overloaded-reply', id: request.id });
-      return;
-    }
+    const bytes = all.reduce((sum, { cost }) => sum + cost.bytes, (all.length - 1) * KEY_BYTES);
+    if (!this.#fits(load, bytes)) return this.#refuse(from, all);
     this.#loads.set(name, load);
     const reservation = new Reservation(bytes, [load, this.#all], () => {
       if (load.requests === 0) this.#loads.delete(name);
@@ -68,23 +96,22 @@ export class PeerLimiter {
     if (account === 'people') this.#kernel.markForeground();
     let grant: Grant | undefined;
     let endPart: (() => void) | undefined;
-    let isDone = false;
-    const respond: Answer = (reply) => {
-      if (isDone) return;
-      isDone = true;
-      if (reply !== undefined && request.id !== 0) this.#kernel.send(from, lane, reply);
+    let unanswered = all.length;
+    const answered = (): void => {
+      unanswered -= 1;
+      if (unanswered > 0) return;
       reservation.release();
       grant?.end();
       endPart?.();
     };
-    const rested: Answer = (reply) => {
-      grant?.resize(objectBytesIn(reply));
-      if (this.#kernel.isServingForeground) this.#kernel.after(REST_MS, () => respond(reply));
-      else respond(reply);
-    };
-    const run = (): void => this.#run(from, reservation, () => work(isScan ? rested : respond), respond);
+    const run = (): void =>
+      this.#kernel.reservations.within(reservation, () => {
+        for (const one of all) this.#run(from, one, work, { answered, grant });
+      });
+    // The driver reads the objects of a step a few at a time, so a batch needs no more memory than its largest reply.
+    const answerBytes = all.reduce((most, { cost }) => Math.max(most, cost.answerBytes), 0);
     if (answerBytes === 0) {
-      this.#pace.take(partBytesIn(request), (done) => {
+      this.#pace.take(partBytesIn(first.request), (done) => {
         endPart = done;
         run();
       });
@@ -96,13 +123,30 @@ export class PeerLimiter {
     }
   }
 
-  #run(from: MemberId, reservation: Reservation, work: () => void, giveUp: () => void): void {
+  #refuse(from: MemberId, all: readonly Costed[]): void {
+    this.#kernel.emit({ kind: 'trace', event: { kind: 'overloaded', from } });
+    for (const { request, cost } of all)
+      if (request.id !== 0) this.#kernel.send(from, cost.lane, { kind: 'overloaded-reply', id: request.id });
+  }
+
+  #run(from: MemberId, { request, cost }: Costed, work: Work, { answered, grant }: Admission): void {
+    let isDone = false;
+    const respond: Answer = (reply) => {
+      if (isDone) return;
+      isDone = true;
+      if (reply !== undefined && request.id !== 0) this.#kernel.send(from, cost.lane, reply);
+      answered();
+    };
+    const rested: Answer = (reply) => {
+      grant?.resize(objectBytesIn(reply));
+      if (this.#kernel.isServingForeground) this.#kernel.after(REST_MS, () => respond(reply));
+      else respond(reply);
+    };
     try {
-      this.#kernel.reservations.within(reservation, work);
+      work(request, cost.isScan ? rested : respond);
     } catch (error) {
-      giveUp();
-      if (!(error instanceof MalformedError)) throw error;
-      this.#kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
+      respond();
+      this.#kernel.reject(from, error);
     }
   }
 

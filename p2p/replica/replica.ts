@@ -18,6 +18,7 @@ import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { CommitResult, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
+import { PARTS_BUCKET } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { DiskReserve } from './disk-reserve.ts';
 import { ForgottenVersions } from './forgotten-versions.ts';
@@ -299,8 +300,9 @@ export class Replica {
         this.#finish(mutation, { ok: true }, changed);
         return;
       }
-      const release = this.reserve.hold(sizes.reduce((sum, size) => sum + size, 0));
-      this.#kernel.commit(batch, (result) => {
+      const size = sizes.reduce((sum, one) => sum + one, 0);
+      const release = this.reserve.hold(size);
+      const committed = (result: CommitResult): void => {
         release();
         this.#on.changed(ref.partition);
         if (result.ok && isDamaged) this.#on.replaced(ref);
@@ -308,7 +310,10 @@ export class Replica {
         if (result.ok) this.#noteArrival(ref, stored, change);
         if (result.ok && !isTrusted) mutation.prepared?.(changed);
         this.#finish(mutation, result, changed);
-      });
+      };
+      // A part waits for its file, and a recount reads the rows as they were before its commit.
+      if (ref.bucket === PARTS_BUCKET || isDamaged) this.#kernel.commit(batch, committed);
+      else this.#kernel.commitTogether(batch, size, committed);
     });
   }
 

@@ -4,16 +4,14 @@
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
-import { invariant } from '../bytes/invariant.ts';
 import { PieceWriter } from '../bytes/piece-writer.ts';
-import type { Message, MessageKind } from './message.ts';
+import type { Message } from './message.ts';
 import { messages } from './message.ts';
-import type { Schema } from './schema.ts';
+import { variant } from './schema.ts';
 
 export const WIRE_VERSION = 1;
 
-const KINDS = new Map(Object.entries(messages).map(([kind, { number }]) => [number, kind as MessageKind]));
-invariant(KINDS.size === Object.keys(messages).length, 'two kinds of message have one number');
+const MESSAGE = variant(messages);
 
 export function encodeMessage(message: Message): Uint8Array {
   return write(new ByteWriter(), message).finish();
@@ -25,7 +23,7 @@ export function encodeInPieces(message: Message): Uint8Array | readonly Uint8Arr
 }
 
 function write<Writer extends ByteWriter>(writer: Writer, message: Message): Writer {
-  schemaOf(message.kind).write(writer.u8(WIRE_VERSION).u8(messages[message.kind].number), message);
+  MESSAGE.write(writer.u8(WIRE_VERSION), message);
   return writer;
 }
 
@@ -34,14 +32,7 @@ export function decodeMessage(frame: Uint8Array): Message {
   const reader = new ByteReader(frame);
   const version = reader.u8();
   if (version !== WIRE_VERSION) throw new MalformedError(`wire version ${version} is unknown`);
-  const number = reader.u8();
-  const kind = KINDS.get(number);
-  if (kind === undefined) throw new MalformedError(`message kind ${number} is unknown`);
-  const fields = schemaOf(kind).read(reader) as Omit<Message, 'kind'>;
+  const message = MESSAGE.read(reader);
   reader.end();
-  return { ...fields, kind } as Message;
-}
-
-function schemaOf(kind: MessageKind): Schema<unknown> {
-  return messages[kind].schema as Schema<unknown>;
+  return message;
 }

@@ -37,6 +37,9 @@ export const RANGES_IN_TREE = 256;
 export const PATH_BYTES = 16;
 /** Size limit for one range's key list or part hashes. */
 export const RANGE_BYTES = 64 * 1024;
+export const MESSAGES_IN_BATCH = 256;
+/** Values and objects in one `batch` message. Its first key waits for all of it: 0.2 s on a link of 10 Mbit/s. */
+export const BATCH_BYTES = 256 * 1024;
 export const KEYS_IN_FETCH = 64;
 export const KEYS_IN_REAP = 512;
 export const PROOFS_IN_MESSAGE = 64;

@@ -10,7 +10,7 @@ import { gossip, notice, foreground, question, reply, request, scan, background 
 import { FACT_RANGES, HASH_BYTES } from './limits.ts';
 import * as limits from './limits.ts';
 import type { Decoded } from './schema.ts';
-import { ascending, bytes, flag, float, list, oneOf, optional, sparse, struct, text, uint } from './schema.ts';
+import { ascending, bytes, flag, float, list, oneOf, optional, sparse, struct, text, uint, variant } from './schema.ts';
 
 const id = uint();
 const epoch = uint(bounds.EPOCH_MAX);
@@ -69,7 +69,8 @@ const readEpoch = epoch;
 
 const copy = struct({ member, role: oneOf('primary', 'fallback'), durable: flag });
 
-export const messages = {
+/** The messages about one key, which a `batch` may hold. */
+const keyMessages = {
   /** Requests an object, or only its clock hash if `digest` is set. With `asPrimary`, a non-owner refuses. */
   read: request(1, { id, bucket, key, digest: flag, asPrimary: flag }, (_, objectBytesMax) =>
     foreground(0, objectBytesMax),
@@ -126,6 +127,16 @@ export const messages = {
     siblings: uint(limits.SIBLINGS_MAX),
     message: text(limits.MESSAGE_BYTES),
   }),
+  /** A key that the receiver follows but does not own has changed on the sender. */
+  changed: notice(75, { bucket, key }),
+};
+
+export const messages = {
+  ...keyMessages,
+  /** Several messages about keys, handled in order and in one step. Its requests are admitted together. */
+  batch: notice(76, { messages: list(variant(keyMessages), limits.MESSAGES_IN_BATCH) }),
+  /** The sender understands `batch`: see `membership/batch-peers.ts`. */
+  'accepts-batches': notice(77, { isReply: flag }),
   /** Requests a sorted page of a bucket's rows. `view` is the sender's placement hash. */
   list: request(
     50,
@@ -198,8 +209,6 @@ export const messages = {
   }),
   /** Replaces the buckets whose changes the sender wants to receive: see `gossip/change-feed.ts`. */
   follow: notice(74, { buckets: list(bucket, limits.FOLLOWED_BUCKETS_MAX) }),
-  /** A key that the receiver follows but does not own has changed on the sender. */
-  changed: notice(75, { bucket, key }),
   /** A broadcast heartbeat, with the member's own record if that changed. */
   heartbeat: gossip(13, {
     member,
@@ -328,6 +337,19 @@ export type MessageOf<K extends MessageKind> = Extract<Message, { readonly kind:
 export type CountedRequest = {
   [K in MessageKind]: (typeof messages)[K]['class'] extends 'request' ? MessageOf<K> : never;
 }[MessageKind];
+
+export type KeyMessage = MessageOf<keyof typeof keyMessages>;
+
+/** File parts are paced one by one, so they never join a batch. */
+export function isBatchable(message: Message): message is KeyMessage {
+  return Object.hasOwn(keyMessages, message.kind) && !('bucket' in message && message.bucket === PARTS_BUCKET);
+}
+
+/** The size of the value or object in a message. */
+export function payloadBytes(message: KeyMessage): number {
+  if (message.kind === 'replicate' || message.kind === 'read-reply') return message.object?.length ?? 0;
+  return message.kind === 'forward-put' ? (message.value?.length ?? 0) : 0;
+}
 
 export function isCounted(message: Message): message is CountedRequest {
   return messages[message.kind].class === 'request';

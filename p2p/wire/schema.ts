@@ -6,6 +6,7 @@
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { ByteWriter } from '../bytes/byte-writer.ts';
+import { invariant } from '../bytes/invariant.ts';
 
 export interface Schema<T> {
   readonly write: (writer: ByteWriter, value: T) => void;
@@ -153,6 +154,37 @@ export function struct<F extends { readonly [K in keyof F]: F[K] } & object>(fie
       const record: Record<string, unknown> = {};
       for (const [name, schema] of entries) record[name] = schema.read(reader);
       return record as Struct<F>;
+    },
+  };
+}
+
+type Variants = Readonly<Record<string, { readonly number: number; readonly schema: object }>>;
+/** `{ kind, …fields }` for each variant. */
+export type Variant<V extends Variants> = { [K in keyof V]: { readonly kind: K } & Decoded<V[K]['schema']> }[keyof V];
+
+/** One of several structs: its number in one byte, then its fields. */
+export function variant<V extends Variants>(variants: V): Schema<Variant<V>> {
+  const all = Object.entries(variants).map(([kind, { number, schema }]) => ({
+    kind,
+    number,
+    schema: schema as Schema<Record<string, unknown>>,
+  }));
+  const byKind = new Map<PropertyKey, (typeof all)[number]>(all.map((one) => [one.kind, one]));
+  const byNumber = new Map(all.map((one) => [one.number, one]));
+  invariant(byNumber.size === all.length, 'two kinds of message have one number');
+  return {
+    write: (writer, value) => {
+      const found = byKind.get(value.kind);
+      if (found === undefined) throw new RangeError(`message kind ${String(value.kind)} is not allowed here`);
+      found.schema.write(writer.u8(found.number), value);
+    },
+    read: (reader) => {
+      const number = reader.u8();
+      const found = byNumber.get(number);
+      if (found === undefined) throw new MalformedError(`message kind ${number} is unknown`);
+      const fields = found.schema.read(reader);
+      fields['kind'] = found.kind;
+      return fields as Variant<V>;
     },
   };
 }

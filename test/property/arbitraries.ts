@@ -11,7 +11,7 @@ import type { BucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import { isPersonName } from '../../p2p/membership/person-name.ts';
 import type { BucketSettings, Dot, MemberRecord, Team } from '../../p2p/types.ts';
 import { foundTeam } from '../../p2p/membership/team.ts';
-import type { Message, MessageKind, MessageOf } from '../../p2p/wire/message.ts';
+import type { KeyMessage, Message, MessageKind, MessageOf } from '../../p2p/wire/message.ts';
 import { messages } from '../../p2p/wire/message.ts';
 
 const plain = { noNullPrototype: true };
@@ -309,6 +309,24 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     },
     plain,
   ),
+  batch: fc.record(
+    {
+      messages: list(
+        fc
+          .constantFrom<KeyMessage['kind']>(
+            'read',
+            'read-reply',
+            'replicate',
+            'replicate-reply',
+            'forward-put',
+            'changed',
+          )
+          .chain((kind) => message(kind) as fc.Arbitrary<KeyMessage>),
+      ),
+    },
+    plain,
+  ),
+  'accepts-batches': fc.record({ isReply: fc.boolean() }, plain),
   'gossip-life': fc.record(
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },
     plain,

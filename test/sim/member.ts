@@ -10,6 +10,7 @@ import type { Effect, Event, Now, StoreFailure } from '../../p2p/kernel/events.t
 import type { NodeInit } from '../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../p2p/handoff/partition-fetcher.ts';
+import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import type { WritesOfActor } from '../../p2p/types.ts';
 import type { Message } from '../../p2p/wire/message.ts';
@@ -65,7 +66,7 @@ export class SimMember {
   readonly #init: MemberInit;
   readonly #answers = new Map<number, Answer>();
   readonly #answered = new Set<number>();
-  readonly #backlog: Event[] = [];
+  readonly #backlog: (readonly Event[])[] = [];
   #token = 0;
   #boot = 0;
   #wake = 0;
@@ -183,7 +184,7 @@ export class SimMember {
     if (isSuspended) this.#lagMs += nowMs - this.#frozenSinceMs;
     this.#frozenSinceMs = undefined;
     this.#thawedMs = nowMs;
-    for (const event of this.#backlog.splice(0)) this.feed(event);
+    for (const events of this.#backlog.splice(0)) this.feed(...events);
   }
 
   jump(byMs: number): void {
@@ -213,22 +214,24 @@ export class SimMember {
     if (message !== undefined) this.feed({ kind: 'message', from, message });
   }
 
-  feed(event: Event): void {
+  /** Handles the events in one step. */
+  feed(...events: readonly Event[]): void {
     const { node } = this;
     if (node !== undefined && this.isFrozen) {
-      this.#backlog.push(event);
+      this.#backlog.push(events);
       return;
     }
-    const changed = this.#init.tamper.event === undefined ? event : this.#init.tamper.event(event);
-    if (node === undefined || changed === undefined) return;
-    this.#init.trace.event(this.name, changed);
+    const { tamper } = this.#init;
+    const changed = tamper.event === undefined ? events : events.flatMap((event) => tamper.event?.(event) ?? []);
+    if (node === undefined || changed.length === 0) return;
+    for (const event of changed) this.#init.trace.event(this.name, event);
     let effects: readonly Effect[];
     try {
-      effects = node.step(changed, this.now());
+      effects = node.stepAll(changed, this.now());
     } catch (error) {
       throw new Violation(
         'no step throws',
-        `${this.name} at ${changed.kind}: ${error instanceof Error ? error.stack : String(error)}`,
+        `${this.name} at ${changed[0]?.kind}: ${error instanceof Error ? error.stack : String(error)}`,
       );
     }
     this.#init.stepped(effects.length);
@@ -276,10 +279,25 @@ export class SimMember {
   }
 
   #perform(effects: readonly Effect[]): void {
-    for (const effect of this.#init.tamper.effects?.(effects) ?? effects) {
+    const all = this.#init.tamper.effects?.(effects) ?? effects;
+    const reads = all.filter((effect) => effect.kind === 'read').filter(({ ref }) => ref.bucket !== PARTS_BUCKET);
+    for (const effect of all) {
       this.#init.trace.effect(this.name, effect);
-      this.#performOne(effect);
+      if (effect === reads[0]) this.#read(reads);
+      else if (effect.kind !== 'read' || effect.ref.bucket === PARTS_BUCKET) this.#performOne(effect);
     }
+  }
+
+  /** Feeds the results in one step, once all have arrived. */
+  #read(reads: readonly Extract<Effect, { readonly kind: 'read' }>[]): void {
+    const events: Event[] = [];
+    let left = reads.length;
+    for (const [index, { token, ref }] of reads.entries())
+      this.disk.read(ref, (object) => {
+        events[index] = typeof object === 'string' ? storeFailed(token, object) : { kind: 'read', token, object };
+        left -= 1;
+        if (left === 0) this.feed(...events);
+      });
   }
 
   #performOne(effect: Effect): void {
@@ -290,13 +308,7 @@ export class SimMember {
       case 'broadcast':
         return this.#init.broadcast(encodeMessage(effect.message));
       case 'read':
-        return disk.read(effect.ref, (object) =>
-          this.feed(
-            typeof object === 'string'
-              ? storeFailed(effect.token, object)
-              : { kind: 'read', token: effect.token, object },
-          ),
-        );
+        return this.#read([effect]);
       case 'query':
         return disk.query(effect.query, (answer) =>
           this.feed(

@@ -216,9 +216,9 @@ export function keepsHintsUnsafely({ core }: Node): void {
 /** Defect: finished peer requests never release their slot in the limiter. */
 export function keepsPeerWork({ core, peerLimiter }: Node): void {
   const take = peerLimiter.take.bind(peerLimiter);
-  peerLimiter.take = (from, request, work) => {
-    take(from, request, () => {
-      work((reply) => {
+  peerLimiter.take = (from, requests, work) => {
+    take(from, requests, (request) => {
+      work(request, (reply) => {
         if (reply !== undefined && request.id !== 0) core.kernel.send(from, 'quorum', reply);
       });
     });

@@ -39,8 +39,16 @@ function behind(count: number): Behind {
     .member('ben')
     .node?.peerLimiter.take(
       'ada',
-      { kind: 'tree-top', id: 1, scope: { n: 3, bucket: undefined }, view: new Uint8Array(8), top: new Uint8Array(8) },
-      (answer) => {
+      [
+        {
+          kind: 'tree-top',
+          id: 1,
+          scope: { n: 3, bucket: undefined },
+          view: new Uint8Array(8),
+          top: new Uint8Array(8),
+        },
+      ],
+      (_, answer) => {
         makeRoom = answer;
       },
     );

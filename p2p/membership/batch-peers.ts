@@ -1,0 +1,47 @@
+/**
+ * Knows which peers understand `batch` messages. Releases up to 0.2 drop unknown messages, so a peer gets single ones
+ * until it has said otherwise on the current connection. It is asked only when there is something to merge.
+ *
+ *     A ── accepts-batches ──────────► B      both now send batches
+ *     A ◄── accepts-batches, reply ─── B
+ */
+import type { Kernel } from '../kernel/kernel.ts';
+import type { MemberId } from '../types.ts';
+import type { MessageOf } from '../wire/message.ts';
+
+/** A quarantined peer does not answer, so the question is repeated. The pauses grow, since older peers log each one. */
+const FIRST_PAUSE_MS = 2_000;
+const PAUSE_GROWTH = 4;
+
+export class BatchPeers {
+  readonly #kernel: Kernel;
+  readonly #accepting = new Set<MemberId>();
+  readonly #asked = new Map<MemberId, { readonly atMs: number; readonly pauseMs: number }>();
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel;
+  }
+
+  /** Asks the peer if the answer is not known. */
+  accepts(member: MemberId): boolean {
+    if (this.#accepting.has(member)) return true;
+    const { nowMs } = this.#kernel.now;
+    const asked = this.#asked.get(member);
+    if (asked === undefined || nowMs - asked.atMs >= asked.pauseMs) {
+      this.#asked.set(member, { atMs: nowMs, pauseMs: asked ? asked.pauseMs * PAUSE_GROWTH : FIRST_PAUSE_MS });
+      this.#kernel.send(member, 'quorum', { kind: 'accepts-batches', isReply: false });
+    }
+    return false;
+  }
+
+  receive(from: MemberId, { isReply }: MessageOf<'accepts-batches'>): void {
+    this.#accepting.add(from);
+    if (!isReply) this.#kernel.send(from, 'quorum', { kind: 'accepts-batches', isReply: true });
+  }
+
+  /** Call when a connection opens or closes, since the peer may have restarted as another release. */
+  forget(member: MemberId): void {
+    this.#accepting.delete(member);
+    this.#asked.delete(member);
+  }
+}
