@@ -29,12 +29,17 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
   },
   columns: {
     params: v.strictObject({ bucket }),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/columns' },
+    http: { method: 'GET', path: '/v1/buckets/:bucket/columns', summary: 'Read the columns of a bucket' },
     handle: async (host, params) => ({ columns: (await readSchema(engineOf(host), params.bucket, QUORUM)).columns }),
   },
   setColumns: {
     params: v.strictObject({ bucket, columns: valid.columns }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket/columns' },
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/columns',
+      summary: 'Replace the columns of a bucket',
+      errors: ['NEEDS_UPDATE'],
+    },
     async handle(host, { bucket: name, ...list }) {
       const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
       return { columns };
@@ -42,12 +47,17 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
   },
   views: {
     params: v.strictObject({ bucket }),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/views' },
+    http: { method: 'GET', path: '/v1/buckets/:bucket/views', summary: 'Read the saved views of a bucket' },
     handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
   },
   setViews: {
     params: v.strictObject({ bucket, views: valid.views }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket/views' },
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/views',
+      summary: 'Replace the saved views of a bucket',
+      errors: ['NEEDS_UPDATE'],
+    },
     async handle(host, { bucket: name, ...list }) {
       const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
       return { views };

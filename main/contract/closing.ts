@@ -30,7 +30,7 @@ export interface Closing {
   readonly words: string;
   /** Explains which copies are waiting for which devices. */
   readonly detail: string;
-  /** Translatable forms of `words` and `detail`. A disk's error message has none. */
+  /** @internal Translatable forms of `words` and `detail`. A disk's error message has none. */
   readonly phrases?: { readonly words: Phrase; readonly detail?: Phrase };
   /** Writes in flight that have not reached enough other machines. */
   readonly underWay: number;

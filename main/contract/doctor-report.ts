@@ -33,7 +33,7 @@ export interface Finding extends FindingTexts<string> {
   readonly id: string;
   readonly severity: Severity;
   readonly layer: Layer;
-  /** Translatable forms of the texts. */
+  /** @internal Translatable forms of the texts. */
   readonly phrases?: FindingTexts<Phrase | string>;
 }
 

@@ -33,7 +33,12 @@ export interface WorkingCopy extends KeyName {
   readonly open: 'yes' | 'maybe' | 'no';
   /** The number of saves that became versions. */
   readonly saves: number;
-  readonly error?: { readonly code: ErrorCode; readonly message: string; readonly phrase?: Phrase };
+  readonly error?: {
+    readonly code: ErrorCode;
+    readonly message: string;
+    /** @internal The message in translatable form. */
+    readonly phrase?: Phrase;
+  };
 }
 
 export interface Fetching {

@@ -35,7 +35,7 @@ export type ErrorCode =
 export interface ApiErrorBody {
   readonly code: ErrorCode;
   readonly message: string;
-  /** The message in translatable form. Sent only over the window's socket. */
+  /** @internal The message in translatable form. Sent only over the window's socket. */
   readonly phrase?: Phrase;
   /** With `QUORUM_UNREACHABLE`: the replies required, the replies received, and the copies on disk. */
   readonly needed?: number;

@@ -32,6 +32,7 @@ export type * from './editing.ts';
 export type * from './error-code.ts';
 export type * from './files.ts';
 export type * from './history.ts';
+export type * from './http.ts';
 export type * from './ids.ts';
 export type * from './level.ts';
 export type * from './links.ts';

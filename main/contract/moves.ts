@@ -64,6 +64,7 @@ export type Job = JobRequest & {
 export interface JobFailure extends KeyName {
   readonly code: ErrorCode;
   readonly message: string;
+  /** @internal The message in translatable form. */
   readonly phrase?: Phrase;
 }
 

@@ -150,8 +150,11 @@ export interface CopyInfo extends Reply {
 }
 
 export interface ReadOptions {
+  /** The number of replies to wait for. Default: the bucket's setting. */
   readonly r?: number | QuorumWord;
+  /** Lets fallbacks stand in for offline owners. Default: the bucket's setting. */
   readonly sloppy?: boolean;
+  /** Default: 5,000. */
   readonly timeoutMs?: number;
   /**
    * Returns the local copy immediately if it holds a value. The value may be stale, so read again without this option.
@@ -182,8 +185,11 @@ export interface ReadResult {
 }
 
 export interface WriteOptions {
+  /** The number of copies on disk to wait for. Default: the bucket's setting. */
   readonly w?: number | QuorumWord | 'any';
+  /** Lets fallbacks stand in for offline owners. Default: the bucket's setting. */
   readonly sloppy?: boolean;
+  /** Default: 5,000. */
   readonly timeoutMs?: number;
   /**
    * A random id of 1 to 64 letters, digits, `-` or `_`. Retries with the same id create only one sibling; never reuse

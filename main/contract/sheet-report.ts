@@ -19,7 +19,7 @@ export interface RowMessage<Code> {
   readonly row: number;
   readonly code: Code;
   readonly message: string;
-  /** The message in translatable form. HTTP responses omit it. */
+  /** @internal The message in translatable form. HTTP responses omit it. */
   readonly phrase?: Phrase;
 }
 

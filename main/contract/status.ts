@@ -89,7 +89,7 @@ export interface Status {
   readonly quarantine: string | null;
   readonly closing: Closing;
   readonly warnings: readonly string[];
-  /** `warnings` in translatable form, in the same order. Not sent over HTTP or to phones. */
+  /** @internal `warnings` in translatable form, in the same order. Not sent over HTTP or to phones. */
   readonly warningPhrases?: readonly (Phrase | string)[];
   /** Present if there are any. */
   readonly setAside?: readonly SetAsideStore[];

@@ -8,7 +8,7 @@ export interface TableCalls {
     readonly bucket: string;
     readonly changes: readonly SchemaChange[];
   }) => TableSchema & { readonly undo: SchemaChange[] };
-  /** This call and the next three use a quorum if they can reach one. */
+  /** `columns`, `views`, `setColumns` and `setViews` use a quorum if they can reach one. */
   columns: (params: { readonly bucket: string }) => Pick<TableSchema, 'columns'>;
   views: (params: { readonly bucket: string }) => Pick<TableSchema, 'views'>;
   /** Replaces the list. Only the differences are written, so concurrent changes of other properties survive. */

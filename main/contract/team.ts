@@ -185,7 +185,7 @@ export interface AskedNeighbour extends NeighbourInfo {
   readonly toConfirm: boolean;
   /** Why it failed. */
   readonly message: string | null;
-  /** Translatable form of `message`. Not sent over HTTP. */
+  /** @internal Translatable form of `message`. Not sent over HTTP. */
   readonly phrase?: Phrase;
 }
 

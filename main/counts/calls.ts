@@ -11,7 +11,13 @@ export interface CountsHost {
 export const COUNT_CALLS = defineCalls<CountsHost>()({
   movements: {
     params: v.strictObject({ ...keyName, limit: optional(integer(1, 1_000)) }),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/movements', query: { limit: 'number' } },
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/movements',
+      summary: 'List the changes of a record’s counts',
+      errors: ['NOT_FOUND'],
+      query: { limit: 'number' },
+    },
     phone: true,
     handle: async (host, { limit = 100, ...name }) => ({ movements: await host.session.counts.movements(name, limit) }),
   },

@@ -40,7 +40,7 @@ const keyChoice = v.pipe(
 export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   rename: {
     params: v.strictObject({ name: optional(title()), person: optional(person) }),
-    http: { method: 'PUT', path: '/v1/names' },
+    http: { method: 'PUT', path: '/v1/names', summary: 'Set the names of this device and its user' },
     async handle(host, change) {
       await host.rename(change);
       return { name: host.name, person: host.person };
@@ -48,18 +48,32 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   },
   protectKey: {
     params: keyChoice,
-    http: { method: 'PUT', path: '/v1/key-protection' },
+    http: {
+      method: 'PUT',
+      path: '/v1/key-protection',
+      summary: 'Choose how the device key is protected',
+      errors: ['KEYCHAIN_UNAVAILABLE'],
+    },
     handle: (host, choice) => host.protectKey(choice),
   },
-  phones: { params: noParams, http: { method: 'GET', path: '/v1/phones' }, handle: (host) => host.phones.list() },
+  phones: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/phones', summary: 'List the phones' },
+    handle: (host) => host.phones.list(),
+  },
   addPhone: {
     params: v.strictObject({ name: title(), host: optional(v.pipe(v.string(), v.ip('an IP address'))) }),
-    http: { method: 'POST', path: '/v1/phones' },
+    http: { method: 'POST', path: '/v1/phones', summary: 'Create a link that admits one phone' },
     handle: (host, phone) => host.phones.add(phone),
   },
   removePhone: {
     params: v.strictObject({ phoneId: hexId(16) }),
-    http: { method: 'DELETE', path: '/v1/phones/:phoneId' },
+    http: {
+      method: 'DELETE',
+      path: '/v1/phones/:phoneId',
+      summary: 'Revoke the key of a phone',
+      errors: ['NOT_FOUND'],
+    },
     handle: (host, { phoneId }) => host.phones.remove(phoneId),
   },
 });

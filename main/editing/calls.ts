@@ -29,15 +29,22 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/edit',
+      summary: 'Open a working copy of a key',
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'VALUE_TOO_LARGE'],
       query: { waitMs: 'number' },
-      status: ({ state }) => (state === 'fetching' ? 202 : 200),
+      accepted: { when: ({ state }) => state === 'fetching', description: 'The file is still being fetched.' },
       body: withoutPhrase,
     },
     handle: (host, { waitMs, ...params }) => host.editing.open(params, waitMs),
   },
   edits: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/edits', body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }) },
+    http: {
+      method: 'GET',
+      path: '/v1/edits',
+      summary: 'List the working copies',
+      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
+    },
     handle: (host) => ({ copies: host.editing.list() }),
   },
   endEdit: {
@@ -45,6 +52,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     http: {
       method: 'DELETE',
       path: '/v1/buckets/:bucket/keys/:key/edit',
+      summary: 'Close the working copy of a key',
       query: {},
       body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
     },
@@ -52,7 +60,12 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
   },
   keepBoth: {
     params: v.strictObject({ ...name, dot, others: optional(list(dot, SIBLINGS_MAX)) }),
-    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/keep-both' },
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/keep-both',
+      summary: 'Resolve a conflict by keeping siblings under new keys',
+      errors: ['CHANGED_MEANWHILE', 'KEY_EXISTS'],
+    },
     phone: true,
     async handle(host, params) {
       const engine = engineOf(host);

@@ -4,7 +4,7 @@
  */
 import type * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
-import type { CallName, Params, Result } from '../contract/index.ts';
+import type { CallName, ErrorCode, Params, Result } from '../contract/index.ts';
 import type { Engine } from './engine.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -28,11 +28,15 @@ export interface JsonRoute<Name extends CallName> {
   readonly method: Method;
   /** Each `:name` segment becomes a parameter. */
   readonly path: `/v1/${string}`;
+  /** One line for the OpenAPI document, without a full stop. */
+  readonly summary: string;
+  /** The errors of this route, apart from those that any route can return, such as `BAD_REQUEST` and `NO_TEAM`. */
+  readonly errors?: readonly ErrorCode[];
   /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
   readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
-  /** Defaults to 200. */
-  readonly status?: (result: Result<Name>) => number;
-  /** Defaults to the whole result. */
+  /** Responds with 202 instead of 200 if the work is not complete. */
+  readonly accepted?: { readonly when: (result: Result<Name>) => boolean; readonly description: string };
+  /** Removes the fields that the contract tags `@internal`. Defaults to the whole result. */
   readonly body?: (result: Result<Name>) => unknown;
 }
 

@@ -57,12 +57,12 @@ const upload = { uploadId: writeId, fileId: optional(fileId), generation: option
 export const FILE_CALLS = defineCalls<FilesHost>()({
   folderFiles: {
     params: v.strictObject({ bucket }),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/files' },
+    http: { method: 'GET', path: '/v1/buckets/:bucket/files', summary: 'Read the size and limit of a bucket’s files' },
     handle: (host, { bucket }) => host.session.files.folders.usage(bucket),
   },
   limitFiles: {
     params: v.strictObject({ bucket, bytesMax: v.nullable(integer(0, Number.MAX_SAFE_INTEGER)) }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket/files' },
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/files', summary: 'Limit the size of a bucket’s files' },
     async handle(host, { bucket, bytesMax }) {
       const { folders } = host.session.files;
       await folders.limit(bucket, bytesMax);

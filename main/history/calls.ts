@@ -63,8 +63,13 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/undelete',
+      summary: 'Restore the last value of a deleted key',
+      errors: ['NOT_FOUND'],
       query: {},
-      status: ({ undeleted }) => (undeleted.some(({ hereOnly }) => hereOnly) ? 202 : 200),
+      accepted: {
+        when: ({ undeleted }) => undeleted.some(({ hereOnly }) => hereOnly),
+        description: 'Only this device has the restored value so far.',
+      },
     },
     handle: (host, name) => undelete({ ...recordApi(host), links: host.session.links }, name),
   },
@@ -78,6 +83,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',
+      summary: 'Restore a bucket to an earlier time',
       query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
     },
     handle: (host, params) => restoreBucket(restoring(host), { prefix: '', dryRun: false, ...params }),

@@ -39,7 +39,12 @@ const job = v.strictObject({ id: hexId(16) });
 export const JOB_CALLS = defineCalls<JobsHost>()({
   move: {
     params: moveItem,
-    http: { method: 'POST', path: '/v1/move' },
+    http: {
+      method: 'POST',
+      path: '/v1/move',
+      summary: 'Move a key or a folder, and wait for the result',
+      errors: ['NOT_FOUND', 'KEY_EXISTS', 'HAS_SIBLINGS'],
+    },
     async handle({ session: { jobs } }, item) {
       const started = await jobs.startMove([item]);
       const { id, done, relinked, linksIncomplete, failures } = await jobs.resultOf(started.id);
@@ -54,48 +59,96 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   },
   startMove: {
     params: v.strictObject({ items: list(moveItem, ITEMS_MAX) }),
-    http: { method: 'POST', path: '/v1/moves' },
+    http: {
+      method: 'POST',
+      path: '/v1/moves',
+      summary: 'Start moving keys and folders',
+      errors: ['NOT_FOUND', 'KEY_EXISTS', 'HAS_SIBLINGS'],
+      body: withoutPhrases,
+    },
     phone: withoutPaths,
     handle: (host, { items }) => host.session.jobs.startMove(items),
   },
   startDeletion: {
     params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
-    http: { method: 'POST', path: '/v1/deletions' },
+    http: {
+      method: 'POST',
+      path: '/v1/deletions',
+      summary: 'Start deleting keys and folders',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
     phone: withoutPaths,
     handle: (host, { items }) => host.session.jobs.startDeletion(items),
   },
   jobs: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/jobs' },
+    http: {
+      method: 'GET',
+      path: '/v1/jobs',
+      summary: 'List the jobs',
+      body: ({ jobs }) => ({ jobs: jobs.map(withoutPhrases) }),
+    },
     phone: ({ jobs }) => ({ jobs: jobs.map(withoutPaths) }),
     handle: (host) => ({ jobs: host.session.jobs.all() }),
   },
   awaitJob: {
     params: job,
-    http: { method: 'GET', path: '/v1/jobs/:id/result' },
+    http: {
+      method: 'GET',
+      path: '/v1/jobs/:id/result',
+      summary: 'Wait for a job to end',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
     handle: (host, { id }) => host.session.jobs.ended(id),
   },
   stopJob: {
     params: job,
-    http: { method: 'POST', path: '/v1/jobs/:id/stop', query: {} },
+    http: {
+      method: 'POST',
+      path: '/v1/jobs/:id/stop',
+      summary: 'Stop a job',
+      errors: ['NOT_FOUND'],
+      query: {},
+      body: withoutPhrases,
+    },
     phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.stop(id),
   },
   undoJob: {
     params: job,
-    http: { method: 'POST', path: '/v1/jobs/:id/undo', query: {} },
+    http: {
+      method: 'POST',
+      path: '/v1/jobs/:id/undo',
+      summary: 'Revert a job',
+      errors: ['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'],
+      query: {},
+      body: withoutPhrases,
+    },
     phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.undo(id),
   },
   duplicate: {
     params: v.strictObject(keyName),
-    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/duplicate', query: {} },
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/duplicate',
+      summary: 'Copy a key to an unused name',
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'KEY_EXISTS'],
+      query: {},
+    },
     phone: true,
     handle: (host, name) => duplicate(host.session.moves, name),
   },
   keepTitle: {
     params: v.strictObject(keyName),
-    http: { method: 'POST', path: '/v1/buckets/:bucket/keys/:key/keep-title', query: {} },
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/keep-title',
+      summary: 'Keep the current key of a record that was moved twice',
+      query: {},
+    },
     phone: true,
     async handle(host, name) {
       await keepTitle(host.session.moves, name);
@@ -103,6 +156,11 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     },
   },
 });
+
+/** Phrases are for the window only. */
+function withoutPhrases(whole: Job): Job {
+  return { ...whole, failures: whole.failures.map(({ phrase: _, ...failure }) => failure) };
+}
 
 /** Removes the file paths from a job's disk errors, for a phone. */
 export function withoutPaths(whole: Job): Job {

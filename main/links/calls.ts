@@ -33,7 +33,12 @@ const RANGE_QUERY = { bucket: 'text', prefix: 'text', limit: 'number', after: 't
 export const LINK_CALLS = defineCalls<LinksHost>()({
   links: {
     params: v.strictObject(keyName),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/links' },
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/links',
+      summary: 'List the links, backlinks and tags of a note',
+      errors: ['NOT_FOUND'],
+    },
     phone: true,
     handle: (host, name) => host.session.links.links(name),
   },
@@ -51,19 +56,24 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
   },
   tags: {
     params: v.strictObject({ bucket: optional(bucket) }),
-    http: { method: 'GET', path: '/v1/tags', query: { bucket: 'text' } },
+    http: { method: 'GET', path: '/v1/tags', summary: 'List the tags', query: { bucket: 'text' } },
     phone: true,
     handle: (host, params) => host.session.links.tags(params),
   },
   tagged: {
     params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
-    http: { method: 'GET', path: '/v1/tags/:tag', query: RANGE_QUERY },
+    http: { method: 'GET', path: '/v1/tags/:tag', summary: 'List the notes that have a tag', query: RANGE_QUERY },
     phone: true,
     handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
   },
   titles: {
     params: v.strictObject({ ...range, order: optional(v.picklist(['changed'])) }),
-    http: { method: 'GET', path: '/v1/titles', query: { ...RANGE_QUERY, order: 'text' } },
+    http: {
+      method: 'GET',
+      path: '/v1/titles',
+      summary: 'List keys by the time of their last change',
+      query: { ...RANGE_QUERY, order: 'text' },
+    },
     phone: true,
     handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
   },

@@ -132,6 +132,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys',
+      summary: 'List the keys of a bucket',
       query: { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' },
     },
     phone: true,
@@ -164,7 +165,11 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
   placement: {
     params: v.strictObject(keyName),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/placement' },
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/placement',
+      summary: 'Find the members that own and hold a key',
+    },
     phone: true,
     async handle(host, name) {
       const placed = await execute(engineOf(host), { kind: 'placement', ...name }, 'placed');
@@ -179,7 +184,12 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       after: optional(parsed(fromCursor)),
       limit: optional(pageLimit),
     }),
-    http: { method: 'GET', path: '/v1/conflicts', query: { bucket: 'text', after: 'text', limit: 'number' } },
+    http: {
+      method: 'GET',
+      path: '/v1/conflicts',
+      summary: 'List the keys that have siblings',
+      query: { bucket: 'text', after: 'text', limit: 'number' },
+    },
     phone: true,
     async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
       const engine = engineOf(host);
@@ -204,7 +214,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
   merging: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/merging' },
+    http: { method: 'GET', path: '/v1/merging', summary: 'List the keys that other members are merging' },
     phone: true,
     handle: (host) => engineOf(host).merging(),
   },
@@ -223,7 +233,11 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       window: windowName,
       unsaved: v.nullable(unsaved),
     }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket/keys/:key/typing' },
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/keys/:key/typing',
+      summary: 'Announce that a key is open, with its unsaved text',
+    },
     phone: true,
     async handle(host, params) {
       const unsaved = params.unsaved === null ? undefined : encodeUnsaved(params.unsaved);
@@ -234,7 +248,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
 
   buckets: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/buckets' },
+    http: { method: 'GET', path: '/v1/buckets', summary: 'List the buckets' },
     phone: true,
     async handle(host) {
       const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
@@ -243,7 +257,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
   getBucket: {
     params: v.strictObject({ bucket }),
-    http: { method: 'GET', path: '/v1/buckets/:bucket' },
+    http: { method: 'GET', path: '/v1/buckets/:bucket', summary: 'Read the settings of a bucket' },
     phone: true,
     handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
   },
@@ -259,7 +273,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       historyDays: optional(SETTINGS.historyDays),
       merging: optional(SETTINGS.merging),
     }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket' },
+    http: { method: 'PUT', path: '/v1/buckets/:bucket', summary: 'Change settings of a bucket' },
     async handle(host, { bucket, ...changes }) {
       const { settings } = await execute(engineOf(host), { kind: 'set-bucket', bucket, settings: changes }, 'settings');
       return toBucketInfo(bucket, settings);

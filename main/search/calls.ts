@@ -25,6 +25,7 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
     http: {
       method: 'GET',
       path: '/v1/search',
+      summary: 'Search keys, texts and fields',
       query: { q: 'text', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
     },
     phone: true,

@@ -18,6 +18,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     http: {
       method: 'GET',
       path: '/v1/status',
+      summary: 'Read the status of this member',
       body: (status) => ({ ...status, closing: { ...status.closing, phrases: undefined }, warningPhrases: undefined }),
     },
     phone: (status, phone) => ({ ...withoutSetup(status), phone }),
@@ -28,13 +29,19 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     http: {
       method: 'GET',
       path: '/v1/doctor',
+      summary: 'Diagnose connection problems',
       body: (report) => ({ ...report, findings: report.findings.map((one) => ({ ...one, phrases: undefined })) }),
     },
     handle: memberReport,
   },
   activity: {
     params: v.strictObject({ after: optional(integer(0)), limit: optional(pageLimit) }),
-    http: { method: 'GET', path: '/v1/activity', query: { after: 'number', limit: 'number' } },
+    http: {
+      method: 'GET',
+      path: '/v1/activity',
+      summary: 'List recent writes and events',
+      query: { after: 'number', limit: 'number' },
+    },
     handle(host, { after = 0, limit = KEYS_LIMIT_MAX }) {
       engineOf(host); // Throws without a team.
       return host.activity.page({ after, limit });
@@ -42,7 +49,12 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
   },
   repair: {
     params: v.strictObject({ bucket: optional(bucket) }),
-    http: { method: 'POST', path: '/v1/repair', query: { bucket: 'text' } },
+    http: {
+      method: 'POST',
+      path: '/v1/repair',
+      summary: 'Compare and repair replicas with every live member',
+      query: { bucket: 'text' },
+    },
     async handle(host, scope) {
       const report = await execute(engineOf(host), { kind: 'repair', ...scope }, 'repaired');
       const { partitions, exchanged, differing, repaired, leftOut } = report;

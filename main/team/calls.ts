@@ -86,29 +86,57 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       partitions: optional(partitions),
       person: optional(person),
     }),
-    http: { method: 'POST', path: '/v1/team' },
+    http: {
+      method: 'POST',
+      path: '/v1/team',
+      summary: 'Create a team',
+      errors: ['ALREADY_IN_TEAM', 'FOREIGN_RECORDS', 'CANNOT_LISTEN'],
+    },
     handle: (host, team) => host.createTeam({ partitions: PARTITIONS_DEFAULT, ...team }),
   },
   join: {
     params: v.strictObject({ invite, person: optional(person) }),
-    http: { method: 'POST', path: '/v1/join' },
+    http: {
+      method: 'POST',
+      path: '/v1/join',
+      summary: 'Join a team with an invite',
+      errors: [
+        'ALREADY_IN_TEAM',
+        'FOREIGN_RECORDS',
+        'NEEDS_UPDATE',
+        'INVITE_INVALID',
+        'INVITE_REFUSED',
+        'INVITER_UNREACHABLE',
+        'CANNOT_LISTEN',
+      ],
+    },
     handle: (host, params) => host.join(params),
   },
   leave: {
     params: v.strictObject({ force: flag, timeoutMs: optional(timeoutMs) }),
-    http: { method: 'POST', path: '/v1/leave', status: ({ status }) => (status === 'left' ? 200 : 202) },
+    http: {
+      method: 'POST',
+      path: '/v1/leave',
+      summary: 'Hand over the data and leave the team',
+      accepted: { when: ({ status }) => status !== 'left', description: 'The member is still handing over its data.' },
+    },
     handle: (host, params) => host.leave({ force: false, timeoutMs: LEAVE_TIMEOUT_MS_DEFAULT, ...params }),
   },
 
   members: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/members' },
+    http: { method: 'GET', path: '/v1/members', summary: 'List the members' },
     phone: (members) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
     handle: listMembers,
   },
   removeMember: {
     params: v.strictObject({ member: memberId }),
-    http: { method: 'POST', path: '/v1/members/:member/remove' },
+    http: {
+      method: 'POST',
+      path: '/v1/members/:member/remove',
+      summary: 'Remove a member from the team',
+      errors: ['NOT_FOUND'],
+    },
     async handle(host, { member }) {
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
       const removed = listMembers(host).find((one) => one.memberId === member);
@@ -118,25 +146,34 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   ring: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/ring' },
+    http: { method: 'GET', path: '/v1/ring', summary: 'Read the owners of all partitions' },
     handle(host) {
       const { partitions, tokensPerMember, version, owners } = engineOf(host).ring();
       return { partitions, tokensPerMember, version, owners };
     },
   },
 
-  invites: { params: noParams, http: { method: 'GET', path: '/v1/invites' }, handle: listInvites },
+  invites: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/invites', summary: 'List the invites of this device' },
+    handle: listInvites,
+  },
   invite: {
     params: v.strictObject({
       expiresInS: optional(integer(1, INVITE_EXPIRES_S_MAX)),
       role: optional(v.picklist(['member'])),
     }),
-    http: { method: 'POST', path: '/v1/invites' },
+    http: { method: 'POST', path: '/v1/invites', summary: 'Create an invite for one device' },
     handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT }) => host.invite(expiresInS * 1_000),
   },
   withdrawInvite: {
     params: v.strictObject({ inviteId: hexId(16) }),
-    http: { method: 'DELETE', path: '/v1/invites/:inviteId' },
+    http: {
+      method: 'DELETE',
+      path: '/v1/invites/:inviteId',
+      summary: 'Withdraw an invite',
+      errors: ['NOT_FOUND', 'INVITE_USED'],
+    },
     async handle(host, { inviteId }) {
       await host.session.invites.withdraw(inviteId);
       return listInvites(host);
@@ -144,51 +181,89 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   readInvite: {
     params: v.strictObject({ invite }),
-    http: { method: 'POST', path: '/v1/invites/read' },
+    http: {
+      method: 'POST',
+      path: '/v1/invites/read',
+      summary: 'Decode an invite without using it',
+      errors: ['INVITE_INVALID'],
+    },
     handle: (host, { invite }) => host.readInvite(invite),
   },
 
   neighbours: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/neighbours', body: withoutPhrase },
+    http: {
+      method: 'GET',
+      path: '/v1/neighbours',
+      summary: 'Discover nearby teams that are open for pairing',
+      errors: ['ALREADY_IN_TEAM'],
+      body: withoutPhrase,
+    },
     handle: (host) => host.newcomer().poll(),
   },
   askNeighbour: {
     params: v.strictObject({ id: memberId, person: optional(person), confirms: flag }),
-    http: { method: 'POST', path: '/v1/neighbours/:id/ask', body: withoutPhrase },
+    http: {
+      method: 'POST',
+      path: '/v1/neighbours/:id/ask',
+      summary: 'Ask a nearby member for admission',
+      errors: ['NOT_FOUND', 'ALREADY_IN_TEAM'],
+      body: withoutPhrase,
+    },
     handle: (host, { id, person, confirms }) => host.newcomer().ask(id, person, confirms),
   },
   confirmWords: {
     params: noParams,
-    http: { method: 'POST', path: '/v1/neighbours/asked/confirm', body: withoutPhrase },
+    http: {
+      method: 'POST',
+      path: '/v1/neighbours/asked/confirm',
+      summary: 'Confirm that both screens show the same words',
+      errors: ['ALREADY_IN_TEAM'],
+      body: withoutPhrase,
+    },
     handle: (host) => host.newcomer().confirm(),
   },
   stopAsking: {
     params: noParams,
-    http: { method: 'DELETE', path: '/v1/neighbours/asked', body: withoutPhrase },
+    http: {
+      method: 'DELETE',
+      path: '/v1/neighbours/asked',
+      summary: 'Withdraw the request for admission',
+      errors: ['ALREADY_IN_TEAM'],
+      body: withoutPhrase,
+    },
     handle: (host) => host.newcomer().stopAsking(),
   },
 
-  door: { params: noParams, http: { method: 'GET', path: '/v1/door' }, handle: (host) => host.session.lettingIn.info },
+  door: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/door', summary: 'Read the state of pairing' },
+    handle: (host) => host.session.lettingIn.info,
+  },
   openDoor: {
     params: v.strictObject({ forS: optional(integer(1, PAIRING_S_MAX)) }),
-    http: { method: 'PUT', path: '/v1/door' },
+    http: { method: 'PUT', path: '/v1/door', summary: 'Open pairing for nearby devices', errors: ['MDNS_OFF'] },
     handle: (host, { forS = PAIRING_S_MAX }) => host.session.lettingIn.open(forS * 1_000),
   },
   closeDoor: {
     params: noParams,
-    http: { method: 'DELETE', path: '/v1/door' },
+    http: { method: 'DELETE', path: '/v1/door', summary: 'Close pairing' },
     handle: (host) => host.session.lettingIn.close(),
   },
   answerDoor: {
     params: v.strictObject({ member: memberId, isWelcome: v.boolean() }),
-    http: { method: 'POST', path: '/v1/door/answer' },
+    http: {
+      method: 'POST',
+      path: '/v1/door/answer',
+      summary: 'Admit or refuse the device that is asking',
+      errors: ['NOT_FOUND'],
+    },
     handle: (host, { member, isWelcome }) => host.session.lettingIn.answer(member, isWelcome),
   },
 
   dial: {
     params: v.strictObject({ address }),
-    http: { method: 'POST', path: '/v1/dial' },
+    http: { method: 'POST', path: '/v1/dial', summary: 'Connect to an address' },
     async handle(host, { address }) {
       const dialled = await host.session.dial(address);
       const memberName = dialled.member === null ? null : host.engine()?.nameOf(dialled.member) || null;
@@ -197,7 +272,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   forgetAddress: {
     params: v.strictObject({ address }),
-    http: { method: 'POST', path: '/v1/dial/forget' },
+    http: { method: 'POST', path: '/v1/dial/forget', summary: 'Forget an address that was dialled' },
     async handle({ session }, { address }) {
       await session.forgetAddress(address);
       return { keptAddresses: session.keptAddresses() };

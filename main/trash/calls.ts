@@ -37,12 +37,18 @@ const scope = {
 export const TRASH_CALLS = defineCalls<TrashHost>()({
   trashContents: {
     params: v.strictObject(scope),
-    http: { method: 'GET', path: '/v1/trash', query: { bucket: 'text', key: 'text' } },
+    http: { method: 'GET', path: '/v1/trash', summary: 'Measure the Trash', query: { bucket: 'text', key: 'text' } },
     handle: async (host, params) => contentsOf(await itemsIn(host, params)),
   },
   emptyTrash: {
     params: v.strictObject({ ...scope, ifUnchanged: optional(v.string()) }),
-    http: { method: 'DELETE', path: '/v1/trash', query: { bucket: 'text', key: 'text', ifUnchanged: 'text' } },
+    http: {
+      method: 'DELETE',
+      path: '/v1/trash',
+      summary: 'Empty the Trash for good',
+      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE', 'NEEDS_UPDATE'],
+      query: { bucket: 'text', key: 'text', ifUnchanged: 'text' },
+    },
     async handle(host, { ifUnchanged, ...params }) {
       await host.session.level.require('trashNeedsUpdate');
       const items = await itemsIn(host, params);
@@ -57,12 +63,12 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
   },
   emptying: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/trash/emptying' },
+    http: { method: 'GET', path: '/v1/trash/emptying', summary: 'Read the progress of emptying the Trash' },
     handle: (host) => ({ emptying: host.session.emptyings.progress() }),
   },
   space: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/space' },
+    http: { method: 'GET', path: '/v1/space', summary: 'Report what takes the space' },
     async handle(host) {
       const team = await teamSpace(engineOf(host), await host.session.emptyings.isEmptied());
       const { bytes } = await host.session.local.report();

@@ -4,6 +4,26 @@ import type { Files } from '../../files/files.ts';
 import { rangeOf, type ByteRange } from './byte-range.ts';
 import type { Sibling } from '../../contract/index.ts';
 import { drained, sendJson, setSafeHeaders, type Exchange, type RawHeaders } from './exchange.ts';
+import { json, type Operation, type ResponseHeader } from './operation.ts';
+
+const VERSION_HEADERS: readonly ResponseHeader[] = ['ETag', 'X-Written-By', 'X-Written-At'];
+
+/** The request headers and the responses of `sendContent`, for the operations that use it. */
+export const CONTENT_HEADERS = { Range: 'optional', 'If-Range': 'optional', 'If-None-Match': 'optional' } as const;
+export const CONTENT_RESPONSES = {
+  200: { description: 'The value, with its own content type.', content: { '*/*': 'bytes' }, headers: VERSION_HEADERS },
+  206: {
+    description: 'The requested range.',
+    content: { '*/*': 'bytes' },
+    headers: [...VERSION_HEADERS, 'Content-Range'],
+  },
+  304: { description: 'The value is unchanged.', headers: VERSION_HEADERS },
+  416: {
+    description: 'The range is outside the value.',
+    content: json('error'),
+    headers: [...VERSION_HEADERS, 'Content-Range'],
+  },
+} as const satisfies Operation['responses'];
 
 interface Content {
   readonly contentType: string;

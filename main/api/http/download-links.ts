@@ -1,17 +1,29 @@
 /** Serves the download links issued by `files/file-links.ts`. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { Dispatch } from '../dispatch.ts';
-import type { Exchange } from './exchange.ts';
+import { CONTENT_HEADERS, CONTENT_RESPONSES } from './content.ts';
 import { FileTransfers } from './file-transfers.ts';
+import type { Operation } from './operation.ts';
+import type { Handler, Route } from './router.ts';
+import { LINKS_DIR } from '../../files/file-links.ts';
 import { findVersion } from '../../files/one-version.ts';
 
-export type ServeLink = (exchange: Exchange) => Promise<void>;
+const OPERATION: Operation = {
+  id: 'download',
+  summary: 'Download a version through a link that the window has requested',
+  isPublic: true,
+  parameters: {
+    id: { description: 'The secret of a link, which the call `linkFile` issues over the window’s socket.' },
+  },
+  headers: CONTENT_HEADERS,
+  responses: CONTENT_RESPONSES,
+  errors: ['NOT_FOUND'],
+};
 
-export function linkServer(dispatch: Dispatch): ServeLink {
+export function linkRoute(dispatch: Dispatch): Route {
   const transfers = new FileTransfers(dispatch);
-  return async (exchange) => {
-    const [, id = '', ...more] = exchange.segments;
-    const link = more.length === 0 ? dispatch.links.find(id) : undefined;
+  const handle: Handler = async (exchange, { id = '' }) => {
+    const link = dispatch.links.find(id);
     if (link === undefined)
       throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
     // Force a download: untrusted HTML must not render on this member's origin.
@@ -23,4 +35,5 @@ export function linkServer(dispatch: Dispatch): ServeLink {
     );
     await transfers.sendFound(exchange, found);
   };
+  return { method: 'GET', path: `/${LINKS_DIR}/:id`, operation: OPERATION, handle };
 }

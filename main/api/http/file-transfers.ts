@@ -4,7 +4,7 @@ import { checkFileSize, type EncodedManifest } from '../../files/uploads.ts';
 import { PART_BYTES, manifestOf } from '../../formats/manifest.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { sendContent } from './content.ts';
-import type { ReadResult, Sibling } from '../../contract/index.ts';
+import type { ReadResult, Sibling, UploadProgress } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../formats/names.ts';
@@ -68,10 +68,7 @@ export class FileTransfers {
   }
 
   /** Reports the bytes that an upload has stored from the start. */
-  async received(
-    { bucket = '', key = '' }: Name,
-    uploadId: string,
-  ): Promise<{ readonly received: number; readonly partBytes: number; readonly hashes: readonly string[] }> {
+  async received({ bucket = '', key = '' }: Name, uploadId: string): Promise<UploadProgress> {
     const hashes = await this.#dispatch
       .files()
       .uploads.received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);

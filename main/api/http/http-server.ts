@@ -4,18 +4,15 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Backend, Dispatch } from '../dispatch.ts';
-import { parseTarget, sendBytes, sendJson, type Exchange } from './exchange.ts';
+import type { Dispatch } from '../dispatch.ts';
+import { parseTarget, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from '../../files/file-links.ts';
-import { linkServer, type ServeLink } from './download-links.ts';
 import { filesToSpare } from './open-files.ts';
 import { route, type RouteTable, tableOf } from './router.ts';
-import { keyRoutes } from './routes/keys.ts';
-import { callRoutes } from './routes/calls.ts';
-import { sheetRoutes } from './routes/sheets.ts';
-import { transferRoutes } from './routes/transfer.ts';
+import { allRoutes } from './routes/index.ts';
+import type { MemberBackend } from './routes/member.ts';
 import { createSocketEndpoint } from '../socket/socket.ts';
 import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
@@ -29,7 +26,7 @@ export interface HttpServer {
 
 export interface HttpInit extends Pick<ListenerInit, 'listen' | 'onUnexpected' | 'idleTimeoutMs'> {
   readonly dispatch: Dispatch;
-  readonly backend: Pick<Backend, 'metrics' | 'engine' | 'membership'>;
+  readonly backend: MemberBackend;
   readonly serveFile: ServeFile;
   /** Called once the port is known. */
   readonly guard: (port: number) => Guard;
@@ -66,16 +63,9 @@ export async function startHttp({
         },
         onUnexpected: init.onUnexpected,
       });
-      const routes = tableOf([
-        ...keyRoutes(dispatch),
-        ...callRoutes(dispatch),
-        ...transferRoutes(dispatch, watchers),
-        ...sheetRoutes(dispatch),
-        { method: 'GET', path: '/metrics', handle: ({ response }) => sendMetrics(response, backend) },
-      ]);
-      const serveLink = linkServer(dispatch);
+      const routes = tableOf(allRoutes(dispatch, backend, watchers));
       return {
-        request: (request, response) => serve(request, response, { routes, guard, serveFile, serveLink, backend }),
+        request: (request, response) => serve(request, response, { routes, guard, serveFile }),
         upgrade: door.upgrade,
         stop() {
           watchers.stop();
@@ -91,17 +81,15 @@ export async function startHttp({
 }
 
 interface Parts {
-  readonly backend: HttpInit['backend'];
   readonly routes: RouteTable;
   readonly guard: Guard;
   readonly serveFile: ServeFile;
-  readonly serveLink: ServeLink;
 }
 
 async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  { routes, guard, serveFile, serveLink, backend }: Parts,
+  { routes, guard, serveFile }: Parts,
 ): Promise<void> {
   guard.checkSource(request);
   const method = request.method ?? '';
@@ -109,27 +97,10 @@ async function serve(
   const [first = ''] = exchange.segments;
   if (first !== 'v1' && first !== 'metrics') {
     if (method !== 'GET' && method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
-    if (first === 'healthz') return sendHealth(response, backend);
-    if (first === LINKS_DIR) return serveLink(exchange);
+    // These two routes need no token.
+    if (first === 'healthz' || first === LINKS_DIR) return route(routes, exchange);
     return serveFile(exchange.segments, response);
   }
   guard.checkToken(request);
   return route(routes, exchange);
-}
-
-/**
- * Reveals only whether the member is serving, because this route needs no token. A removed member counts as not
- * serving.
- */
-function sendHealth(response: ServerResponse, backend: HttpInit['backend']): void {
-  const membership = backend.membership();
-  if (membership?.status === 'removed') {
-    const by = membership.removed?.byName ?? '';
-    sendJson(response, 503, { status: 'removed', message: `removed from the team${by === '' ? '' : ` by ${by}`}` });
-  } else if (backend.engine()?.condition().quarantine === undefined) sendJson(response, 200, { status: 'serving' });
-  else sendJson(response, 503, { status: 'quarantined' });
-}
-
-async function sendMetrics(response: ServerResponse, { metrics }: HttpInit['backend']): Promise<void> {
-  sendBytes(response, 200, metrics.contentType, Buffer.from(await metrics.text()));
 }

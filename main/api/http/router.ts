@@ -2,12 +2,14 @@
 import { ApiError } from '../../contract/api-error.ts';
 import type { Method } from '../../engine/call.ts';
 import type { Exchange } from './exchange.ts';
+import type { Operation } from './operation.ts';
 
 export type Handler = (exchange: Exchange, args: Readonly<Record<string, string>>) => Promise<void> | void;
 
 export interface Route {
   readonly method: Method;
   readonly path: string;
+  readonly operation: Operation;
   readonly handle: Handler;
 }
 

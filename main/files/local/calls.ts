@@ -18,7 +18,12 @@ const CHECKED_AT_ONCE = 4;
 export const LOCAL_CALLS = defineCalls<LocalHost>()({
   localFile: {
     params: v.strictObject(keyName),
-    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/local' },
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/local',
+      summary: 'Check whether a key is on this device',
+      errors: ['NOT_FOUND'],
+    },
     handle: (host, name) => host.session.local.presence(name),
   },
   localFiles: {
@@ -32,6 +37,7 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/local',
+      summary: 'Check which keys of a bucket are on this device',
       query: { prefix: 'text', after: 'text', limit: 'number' },
     },
     async handle(host, { only, ...range }) {
@@ -45,7 +51,11 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
   },
   keepLocal: {
     params: v.strictObject({ bucket, key: optional(key), prefix: optional(prefix), isKept: v.boolean() }),
-    http: { method: 'PUT', path: '/v1/buckets/:bucket/local' },
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/local',
+      summary: 'Choose whether this device keeps a key, a prefix or a bucket',
+    },
     async handle(host, { bucket, key, prefix, isKept }) {
       if (key !== undefined && prefix !== undefined) throw new ApiError('BAD_REQUEST', 'either key or prefix');
       await host.session.local.keep(key === undefined ? { bucket, prefix: prefix ?? '' } : { bucket, key }, isKept);
@@ -54,12 +64,12 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
   },
   localCopies: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/local' },
+    http: { method: 'GET', path: '/v1/local', summary: 'Read the size and limit of this device’s local copies' },
     handle: (host) => host.session.local.report(),
   },
   limitLocalCopies: {
     params: v.strictObject({ bytesMax: integer(0, Number.MAX_SAFE_INTEGER) }),
-    http: { method: 'PUT', path: '/v1/local' },
+    http: { method: 'PUT', path: '/v1/local', summary: 'Limit the size of this device’s local copies' },
     async handle(host, { bytesMax }) {
       await host.session.local.limit(bytesMax);
       return host.session.local.report();

@@ -5,6 +5,7 @@ import type { CallName } from '../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { readJson, sendJson } from '../exchange.ts';
+import { json } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
 import type { JsonRoute } from '../../../engine/call.ts';
@@ -18,15 +19,26 @@ export function callRoutes(dispatch: Dispatch): readonly Route[] {
 function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
   const http: JsonRoute<Name> | undefined = CALLS[name].http;
   if (http === undefined) return undefined;
-  const { method, path, query: queryTypes, status, body } = http;
+  const { method, path, summary, errors = [], query: queryTypes, accepted, body } = http;
   const hasBody = method !== 'GET' && queryTypes === undefined;
   return {
     method,
     path,
+    operation: {
+      id: name,
+      summary,
+      call: name,
+      errors,
+      ...(hasBody ? { body: json('params') } : { query: queryTypes ?? {} }),
+      responses: {
+        200: { description: 'The result.', content: json('result') },
+        ...(accepted && { 202: { description: accepted.description, content: json('result') } }),
+      },
+    },
     async handle({ request, query, response }, pathParams) {
       const params = hasBody ? await readJsonObject(request) : pick(query, queryTypes ?? {});
       const result = await dispatch.call(name, { ...params, ...pathParams });
-      sendJson(response, status?.(result) ?? 200, body?.(result) ?? result);
+      sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };
 }

@@ -6,12 +6,13 @@ import { isFileType } from '../../../formats/manifest.ts';
 import { toIso } from '../../../engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../engine/away.ts';
-import { versionHeaders } from '../content.ts';
+import { CONTENT_HEADERS, CONTENT_RESPONSES, versionHeaders } from '../content.ts';
 import type { ApiErrorBody, ReadResult, WriteResult, FieldAddition, FieldPatch } from '../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
 import { FileTransfers } from '../file-transfers.ts';
 import { checkContext, checkWriteId } from '../../../formats/schemas.ts';
+import { json, STALE_HEADERS, type Answer, type Operation } from '../operation.ts';
 import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
@@ -23,14 +24,62 @@ const KEY = '/v1/buckets/:bucket/keys/:key';
 /** Stands in for a streamed body when choosing its content type. It is invalid UTF-8, so no charset is added. */
 const UNSEEN = Uint8Array.of(0xff);
 
+const GET_QUERY = { ...READ_QUERY, version: 'text' } as const;
+const UPLOAD_QUERY = { upload: 'text' } as const;
+const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY };
+const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' } as const;
+
+const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };
+const WRITTEN: Operation['responses'] = {
+  200: { description: 'The write has its quorum.', content: json('written'), headers: ['X-Causal-Context'] },
+  202: {
+    description: 'With `w=any` or `fallback`: only this device or fallbacks hold the write so far.',
+    content: json('written'),
+    headers: ['X-Causal-Context'],
+  },
+};
+
+/** Adds the headers that every response to a read can have. */
+const ofRead = (answer: Answer): Answer => ({
+  ...answer,
+  headers: ['X-Causal-Context', ...STALE_HEADERS, ...(answer.headers ?? [])],
+});
+
 export function keyRoutes(dispatch: Dispatch): readonly Route[] {
   const transfers = new FileTransfers(dispatch);
   return [
     {
       method: 'GET',
       path: KEY,
+      operation: {
+        id: 'get',
+        summary: 'Read a key',
+        call: 'get',
+        query: GET_QUERY,
+        parameters: { version: { description: 'Returns the bytes of the sibling or earlier version with this dot.' } },
+        headers: CONTENT_HEADERS,
+        responses: {
+          200: ofRead({
+            ...CONTENT_RESPONSES[200],
+            description:
+              'With `Accept: application/json`, a `ReadResult`. Otherwise the value itself, with its own content type, which may also be JSON.',
+            content: { ...json('read'), ...CONTENT_RESPONSES[200].content },
+          }),
+          206: ofRead(CONTENT_RESPONSES[206]),
+          300: ofRead({
+            description: 'The key has siblings. Write their merge with `context`.',
+            content: json('read'),
+          }),
+          304: ofRead(CONTENT_RESPONSES[304]),
+          404: ofRead({
+            description: 'The key has no value. A deleted key has `context`, and a moved one `movedTo`.',
+            content: json('error'),
+          }),
+          416: ofRead(CONTENT_RESPONSES[416]),
+        },
+      },
       async handle(exchange, args) {
-        const { version, ...options } = pick(exchange.query, { ...READ_QUERY, version: 'text' });
+        const { version, ...options } = pick(exchange.query, GET_QUERY);
         const read = await dispatch.read({ ...args, ...options });
         if (typeof version === 'string')
           await transfers.sendVersion(exchange, { name: args, result: await read.result(), dot: version });
@@ -40,8 +89,20 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'PUT',
       path: KEY,
+      operation: {
+        id: 'put',
+        summary: 'Write a value or a file',
+        description: 'The body is stored as sent. Without `X-Causal-Context`, it becomes a sibling of existing values.',
+        call: 'put',
+        query: PUT_QUERY,
+        parameters: UPLOAD_PARAMETER,
+        headers: { 'X-Causal-Context': 'optional', 'Idempotency-Key': 'optional', 'Content-Range': 'optional' },
+        body: { '*/*': 'bytes' },
+        responses: WRITTEN,
+        errors: ['CONTEXT_MISMATCH', 'NOT_FOUND'],
+      },
       async handle({ request, query, response }, args) {
-        const { upload, ...write } = pick(query, { ...WRITE_QUERY, upload: 'text' });
+        const { upload, ...write } = pick(query, PUT_QUERY);
         const options = { ...args, ...write, ...headersOf(request) };
         const said = request.headers['content-type'];
         // Validate before reading the body, so that a rejected request is still drained.
@@ -58,8 +119,16 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: `${KEY}/upload`,
+      operation: {
+        id: 'uploadProgress',
+        summary: 'Find where to resume an upload',
+        query: UPLOAD_QUERY,
+        parameters: UPLOAD_PARAMETER,
+        headers: { 'Idempotency-Key': 'optional' },
+        responses: { 200: { description: 'The bytes stored so far.', content: json('upload') } },
+      },
       async handle({ request, query, response }, args) {
-        const { upload = headersOf(request).writeId } = pick(query, { upload: 'text' });
+        const { upload = headersOf(request).writeId } = pick(query, UPLOAD_QUERY);
         if (typeof upload !== 'string')
           throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload.');
         sendJson(response, 200, await transfers.received(args, checkWriteId(upload, 'upload')));
@@ -68,6 +137,17 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'PATCH',
       path: KEY,
+      operation: {
+        id: 'patch',
+        summary: 'Change fields of a JSON record',
+        description: 'Needs no context, and replaces only the version that it has read.',
+        call: 'patch',
+        query: WRITE_QUERY,
+        headers: { 'Idempotency-Key': 'optional' },
+        body: json('patch'),
+        responses: WRITTEN,
+        errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'NEEDS_UPDATE'],
+      },
       async handle({ request, query, response }, args) {
         const { context, ...headers } = headersOf(request);
         const changes = patchIn(await readBody(request, VALUE_BYTES_MAX, 'body'));
@@ -87,6 +167,15 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'DELETE',
       path: KEY,
+      operation: {
+        id: 'delete',
+        summary: 'Delete the versions of a key that were read',
+        call: 'delete',
+        query: WRITE_QUERY,
+        headers: { 'X-Causal-Context': 'required', 'Idempotency-Key': 'optional' },
+        responses: WRITTEN,
+        errors: ['CONTEXT_MISMATCH', 'CONTEXT_REQUIRED'],
+      },
       async handle({ request, query, response }, args) {
         sendWritten(
           response,
@@ -97,11 +186,18 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: `${KEY}/history`,
+      operation: {
+        id: 'history',
+        summary: 'List the versions of a key, newest first',
+        call: 'history',
+        query: HISTORY_QUERY,
+        responses: {
+          200: { description: 'The versions that are kept.', content: json('history') },
+          404: { description: 'The key was never written.', content: json('error'), headers: STALE_HEADERS },
+        },
+      },
       async handle({ query, response }, args) {
-        const result = await dispatch.call('history', {
-          ...args,
-          ...pick(query, { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' }),
-        });
+        const result = await dispatch.call('history', { ...args, ...pick(query, HISTORY_QUERY) });
         if (result.context === '' && result.versions.length === 0) throw notFound(response, result);
         sendJson(response, 200, result);
       },

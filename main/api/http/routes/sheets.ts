@@ -5,27 +5,50 @@ import type { Dispatch } from '../../dispatch.ts';
 import { drained, readBody, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
 import { toBucket } from '../../../formats/names.ts';
+import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
 
 /** Loaded on first use to keep startup fast. */
 const sheets = () => import('../../../sheets/index.ts');
 
+const IMPORT_QUERY = {
+  key: 'text',
+  sheet: 'text',
+  headerRow: 'number',
+  dryRun: 'boolean',
+  respelled: 'boolean',
+  amounts: 'boolean',
+} as const;
+const EXPORT_QUERY = { format: 'text' } as const;
+const SPREADSHEET: Content = {
+  'text/csv': 'text',
+  'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
+};
+
 export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
   return [
     {
       method: 'POST',
       path: '/v1/buckets/:bucket/import',
+      operation: {
+        id: 'importSheet',
+        summary: 'Import a spreadsheet as records',
+        query: IMPORT_QUERY,
+        parameters: {
+          key: { description: 'The heading of the column that holds the keys.' },
+          sheet: { description: 'The name of the workbook’s sheet.' },
+          headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
+          respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
+          amounts: { description: 'Imports amounts of one currency as a money column.' },
+        },
+        body: { ...SPREADSHEET, 'text/tab-separated-values': 'text' },
+        responses: { 200: { description: 'The report, also if some rows failed.', content: json('sheetReport') } },
+        errors: ['NEEDS_UPDATE'],
+      },
       async handle({ request, query, response }, { bucket = '' }) {
         const { importSheet, SHEET_BYTES_MAX } = await sheets();
-        const { key, sheet, headerRow, dryRun, respelled, amounts } = pick(query, {
-          key: 'text',
-          sheet: 'text',
-          headerRow: 'number',
-          dryRun: 'boolean',
-          respelled: 'boolean',
-          amounts: 'boolean',
-        });
+        const { key, sheet, headerRow, dryRun, respelled, amounts } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
@@ -46,8 +69,22 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: '/v1/buckets/:bucket/export',
+      operation: {
+        id: 'exportSheet',
+        summary: 'Export the records of a bucket as a spreadsheet',
+        query: EXPORT_QUERY,
+        parameters: { format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx'] } },
+        responses: {
+          200: {
+            description: 'One row for each record.',
+            content: SPREADSHEET,
+            headers: ['X-Left-Out', 'X-In-Conflict', ...STALE_HEADERS],
+          },
+        },
+        errors: ['VALUE_TOO_LARGE'],
+      },
       async handle({ query, response }, { bucket = '' }) {
-        const { format = 'csv' } = pick(query, { format: 'text' });
+        const { format = 'csv' } = pick(query, EXPORT_QUERY);
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv or xlsx');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, away } = await exportTable(dispatch.engine(), toBucket(bucket));

@@ -5,6 +5,7 @@ import type { Dispatch } from '../../dispatch.ts';
 import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../formats/names.ts';
+import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
 import { exportLines } from '../../../backup/transfer-export.ts';
@@ -15,6 +16,11 @@ import type { Watchers } from '../watch.ts';
 const TRANSFERS_MAX = 4;
 /** Sent as a trailer, because the count is known only at the end. */
 const WITHOUT_CONTENTS = 'X-Without-Contents';
+
+const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
+const EXPORT_QUERY = { bucket: 'text', reachable: 'boolean' } as const;
+const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean' } as const;
+const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
 export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly Route[] {
   let underWay = 0;
@@ -31,8 +37,20 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
     {
       method: 'GET',
       path: '/v1/watch',
+      operation: {
+        id: 'watch',
+        summary: 'Watch the writes that this member coordinates or stores',
+        query: WATCH_QUERY,
+        responses: {
+          200: {
+            description:
+              'Server-sent events `put`, `delete`, `conflict` and `resolved`, each with the data `{bucket, key, context}`.',
+            content: { 'text/event-stream': 'text' },
+          },
+        },
+      },
       handle({ method, query, response }) {
-        const { bucket, prefix } = pick(query, { bucket: 'text', prefix: 'text' });
+        const { bucket, prefix } = pick(query, WATCH_QUERY);
         watchers.add(response, {
           bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
           prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
@@ -43,9 +61,20 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
     {
       method: 'GET',
       path: '/v1/export',
+      operation: {
+        id: 'exportBackup',
+        summary: 'Export one bucket or all as a backup',
+        query: EXPORT_QUERY,
+        parameters: {
+          reachable: {
+            description: `Exports whatever the reachable devices have. The trailer \`${WITHOUT_CONTENTS}\` counts the files whose contents are missing.`,
+          },
+        },
+        responses: { 200: { description: 'JSON Lines.', content: BACKUP, headers: STALE_HEADERS } },
+      },
       handle: ({ request, method, query, response }) =>
         inTurn(async () => {
-          const { bucket, reachable } = pick(query, { bucket: 'text', reachable: 'boolean' });
+          const { bucket, reachable } = pick(query, EXPORT_QUERY);
           const isReachable = reachable === true;
           const lines = exportLines(dispatch.engine(), typeof bucket === 'string' ? toBucket(bucket) : undefined, {
             isReachable,
@@ -69,9 +98,17 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
     {
       method: 'POST',
       path: '/v1/import',
+      operation: {
+        id: 'importBackup',
+        summary: 'Merge a backup into the team’s data',
+        query: IMPORT_QUERY,
+        parameters: { bringBack: { description: 'Overwrites values that were changed or deleted since the export.' } },
+        body: BACKUP,
+        responses: { 200: { description: 'The report, also if some lines failed.', content: json('importReport') } },
+      },
       handle: ({ request, query, response }) =>
         inTurn(async () => {
-          const { dryRun, bringBack } = pick(query, { dryRun: 'boolean', bringBack: 'boolean' });
+          const { dryRun, bringBack } = pick(query, IMPORT_QUERY);
           const choice = {
             dryRun: dryRun === true,
             bringBack: bringBack === true,

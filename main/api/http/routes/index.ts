@@ -1,0 +1,22 @@
+/** All routes of a member's listener. */
+import type { Dispatch } from '../../dispatch.ts';
+import { linkRoute } from '../download-links.ts';
+import type { Route } from '../router.ts';
+import type { Watchers } from '../watch.ts';
+import { callRoutes } from './calls.ts';
+import { keyRoutes } from './keys.ts';
+import { memberRoutes, type MemberBackend } from './member.ts';
+import { sheetRoutes } from './sheets.ts';
+import { transferRoutes } from './transfer.ts';
+
+export function allRoutes(dispatch: Dispatch, backend: MemberBackend, watchers: Watchers): readonly Route[] {
+  const routes: readonly Route[] = [
+    ...keyRoutes(dispatch),
+    ...callRoutes(dispatch),
+    ...transferRoutes(dispatch, watchers),
+    ...sheetRoutes(dispatch),
+    linkRoute(dispatch),
+    ...memberRoutes(backend, () => routes),
+  ];
+  return routes;
+}

@@ -1,0 +1,46 @@
+/** The JSON bodies of the HTTP routes that differ from a call's parameters or result. */
+import type { ImportReport } from './backup.ts';
+import type { ApiErrorBody } from './error-code.ts';
+import type { HistoryResult } from './history.ts';
+import type { ReadResult, WriteResult } from './records.ts';
+import type { SheetReport } from './sheet-report.ts';
+
+/** The types that a hand-written route can name in its `operation`. `npm run openapi` generates their schemas. */
+export interface HttpBodies {
+  readonly error: ApiErrorBody;
+  readonly read: ReadResult;
+  readonly written: WriteResponse;
+  readonly patch: PatchRequest;
+  readonly history: HistoryResult;
+  readonly upload: UploadProgress;
+  readonly importReport: ImportReport;
+  readonly sheetReport: SheetReport;
+  readonly health: Health;
+  readonly object: Readonly<Record<string, unknown>>;
+}
+
+/** An acknowledged write. */
+export type WriteResponse = Omit<WriteResult, 'hereOnly'>;
+
+/** Changes to the fields of a JSON record. Numbers keep their spelling. */
+export interface PatchRequest {
+  readonly set?: Readonly<Record<string, unknown>>;
+  /** The names of the fields to remove. */
+  readonly unset?: readonly string[];
+  /** Amounts to add to counts. Concurrent additions all count. */
+  readonly add?: Readonly<Record<string, number>>;
+}
+
+/** The stored beginning of an interrupted upload. */
+export interface UploadProgress {
+  /** The number of bytes stored. Resume at this offset. */
+  readonly received: number;
+  readonly partBytes: number;
+  /** The SHA-256 of each `partBytes` of the stored bytes, in base64url. */
+  readonly hashes: readonly string[];
+}
+
+export interface Health {
+  readonly status: 'serving' | 'removed' | 'quarantined';
+  readonly message?: string;
+}
