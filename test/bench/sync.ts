@@ -1,9 +1,12 @@
 /**
- * `npm run bench:sync`: total CPU time of all members to import 100,000 records into a team of three, to catch up a
- * device that missed 10,000 changes, and to fill a new device. Each phase lasts until all members are idle, so it
- * includes search indexing. Other load changes wall time, but hardly CPU time.
+ * `npm run bench:sync`: total CPU time of all members. Each measurement lasts until all members are idle, so it includes
+ * search indexing. Other load changes wall time, but hardly CPU time.
  *
- *     npm run bench:sync [-- --records 100000] [--changes 10000] [--launcher main/ringleaf.js of another checkout]
+ *     imports   20,000 rows into a new team of three, as a CSV table and as JSON Lines; medians of several rounds
+ *     syncs     importing 100,000 records, catching up a device that missed 10,000 changes, filling a new device
+ *
+ *     npm run bench:sync [-- imports|syncs] [--rows 20000] [--rounds 5] [--format csv|jsonl]
+ *                        [--records 100000] [--changes 10000] [--launcher main/ringleaf.js of another checkout]
  */
 import { readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -22,32 +25,44 @@ const WORDS =
 const LINES_AT_ONCE = 10_000;
 const CHANGES_AT_ONCE = 16;
 
-const { values: options } = parseArgs({
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
   options: {
+    rows: { type: 'string', default: '20000' },
+    rounds: { type: 'string', default: '5' },
+    format: { type: 'string', multiple: true, default: ['csv', 'jsonl'] },
     records: { type: 'string', default: '100000' },
     changes: { type: 'string', default: '10000' },
     launcher: { type: 'string', default: LAUNCHER },
   },
 });
 const [records, changes] = [Number(options.records), Number(options.changes)];
-const dir = await mkdtemp(join(tmpdir(), 'ringleaf-bench-sync-'));
 const members: RunningMember[] = [];
-try {
-  members.push(...(await startTeam(dir, 3, 'Bench', () => [], options.launcher)));
-  const [here, , laptop] = members;
-  if (here === undefined || laptop === undefined) throw new Error('three members are needed');
-  await mustBe(200, here.ask('PUT', `/v1/buckets/${BUCKET}`, { body: JSON.stringify({ n: 'all' }) }));
-  await untilQuiet(pids);
-  console.log(`${records} records, ${changes} changes     processor s     µs each   own memory, MiB`);
-  await measure('import into a team of three', records, async () => {
-    for (let from = 0; from < records; from += LINES_AT_ONCE) {
-      const answer = await mustBe(
-        200,
-        here.ask('POST', '/v1/import', { body: linesFrom(from, Math.min(records, from + LINES_AT_ONCE)) }),
-      );
-      if (answer.json().failures > 0) throw new Error(answer.text.slice(0, 1_000));
-    }
-  });
+if (!positionals.includes('syncs')) await imports(Number(options.rows), Number(options.rounds));
+if (!positionals.includes('imports')) await inNewTeam(syncs);
+
+/** The formats alternate, so that a change of the machine's load affects both. */
+async function imports(rows: number, rounds: number): Promise<void> {
+  const results = new Map(options.format.map((format): [string, Usage[]] => [format, []]));
+  for (let round = 0; round < rounds; round += 1)
+    for (const [format, usages] of results)
+      await inNewTeam(async (here) => {
+        usages.push(await usageOf(() => (format === 'csv' ? importTable : importLines)(here, rows)));
+      });
+  printHeading(`${rows} rows, median of ${rounds}`);
+  for (const [format, usages] of results) {
+    const sorted = usages.toSorted((a, b) => a.micros - b.micros);
+    const median = sorted[Math.floor(rounds / 2)];
+    if (median === undefined) continue;
+    print(`import as ${format}`, rows, median);
+    console.log(`  all rounds: ${sorted.map(({ micros }) => seconds(micros)).join(', ')}`);
+  }
+}
+
+async function syncs(here: RunningMember, dir: string): Promise<void> {
+  const laptop = members.at(-1) ?? here;
+  printHeading(`${records} records, ${changes} changes`);
+  await measure('import into a team of three', records, () => importLines(here, records));
 
   await laptop.stop();
   members.pop();
@@ -66,9 +81,42 @@ try {
   await measure('first sync of a new device', records, () =>
     until('the new device has everything', async () => (await keysOf(newcomer)) === records),
   );
-} finally {
-  await Promise.all(members.map((member) => member.stop()));
-  await rm(dir, { recursive: true, force: true });
+}
+
+async function inNewTeam(work: (here: RunningMember, dir: string) => Promise<void>): Promise<void> {
+  const dir = await mkdtemp(join(tmpdir(), 'ringleaf-bench-sync-'));
+  try {
+    members.push(...(await startTeam(dir, 3, 'Bench', () => [], options.launcher)));
+    const [here] = members;
+    if (here === undefined) throw new Error('three members are needed');
+    await mustBe(200, here.ask('PUT', `/v1/buckets/${BUCKET}`, { body: JSON.stringify({ n: 'all' }) }));
+    await untilQuiet(pids);
+    await work(here, dir);
+  } finally {
+    await Promise.all(members.splice(0).map((member) => member.stop()));
+    await rm(dir, { recursive: true, force: true });
+  }
+}
+
+async function importLines(member: RunningMember, count: number): Promise<void> {
+  for (let from = 0; from < count; from += LINES_AT_ONCE) {
+    const to = Math.min(count, from + LINES_AT_ONCE);
+    const answer = await mustBe(200, member.ask('POST', '/v1/import', { body: linesFrom(from, to) }));
+    if (answer.json().written !== to - from) throw new Error(answer.text.slice(0, 1_000));
+  }
+}
+
+async function importTable(member: RunningMember, count: number): Promise<void> {
+  const head = ['key', ...Object.keys(fieldsAt(0))];
+  const rows = Array.from({ length: count }, (_, index) => [keyAt(index), ...Object.values(fieldsAt(index))]);
+  const answer = await mustBe(
+    200,
+    member.ask('POST', `/v1/buckets/${BUCKET}/import?key=key`, {
+      headers: { 'content-type': 'text/csv' },
+      body: [head, ...rows].map((cells) => `${cells.join(',')}\n`).join(''),
+    }),
+  );
+  if (answer.json().written !== count) throw new Error(answer.text.slice(0, 1_000));
 }
 
 async function start(dataDir: string, machine: string, args: readonly string[]): Promise<RunningMember> {
@@ -77,15 +125,35 @@ async function start(dataDir: string, machine: string, args: readonly string[]):
   return member;
 }
 
+interface Usage {
+  readonly micros: number;
+  /** Each member's own memory afterwards. */
+  readonly mebibytes: readonly number[];
+}
+
 async function measure(what: string, count: number, work: () => Promise<void>): Promise<void> {
+  print(what, count, await usageOf(work));
+}
+
+async function usageOf(work: () => Promise<void>): Promise<Usage> {
   const before = usedMicros();
   await work();
   await untilQuiet(pids);
-  const micros = usedMicros() - before;
-  const memory = members.map(({ child }) => Math.round(ownBytes(child.pid ?? 0) / MEBIBYTE));
+  return { micros: usedMicros() - before, mebibytes: pids().map((pid) => Math.round(ownBytes(pid) / MEBIBYTE)) };
+}
+
+function printHeading(title: string): void {
+  console.log(`${title.padEnd(36)}processor s     µs each   own memory, MiB`);
+}
+
+function print(what: string, count: number, { micros, mebibytes }: Usage): void {
   console.log(
-    `${what.padEnd(32)}${(micros / 1_000_000).toFixed(1).padStart(15)}${(micros / count).toFixed(0).padStart(12)}   ${memory.join(', ')}`,
+    `${what.padEnd(32)}${seconds(micros).padStart(15)}${(micros / count).toFixed(0).padStart(12)}   ${mebibytes.join(', ')}`,
   );
+}
+
+function seconds(micros: number): string {
+  return (micros / 1_000_000).toFixed(1);
 }
 
 function usedMicros(): number {
@@ -111,13 +179,17 @@ function keyAt(index: number): string {
   return `customer-${String(index).padStart(7, '0')}`;
 }
 
-function recordAt(index: number, note = 'as imported'): string {
+function recordAt(index: number, note?: string): string {
+  return JSON.stringify(fieldsAt(index, note));
+}
+
+function fieldsAt(index: number, note = 'as imported'): Readonly<Record<string, string>> {
   const word = (nth: number): string => WORDS[(index * 7 + nth * nth * 3) % WORDS.length] ?? '';
   const fields = Array.from({ length: 6 }, (_, nth) => [
     `field${nth}`,
     `${word(nth)} ${word(nth + 5)} ${index * (nth + 1)}`,
   ]);
-  return JSON.stringify({ name: `${word(1)} ${word(2)} ${index}`, note, ...Object.fromEntries(fields) });
+  return { name: `${word(1)} ${word(2)} ${index}`, note, ...Object.fromEntries(fields) };
 }
 
 function linesFrom(from: number, to: number): string {
