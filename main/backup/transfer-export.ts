@@ -25,6 +25,7 @@ import { isBackedUp, keyLine, schemaField, settingsLine, withField } from './bac
 import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
+import { inBatches } from '../engine/batches.ts';
 
 export interface ExportLine {
   /** Includes the line feed. */
@@ -153,8 +154,9 @@ async function* keyLines(
   { acceptsStale, isTold }: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
+  const batched = inBatches(engine);
   const readFrom = async (from: string, key: string): Promise<ExportOutcome> =>
-    expect(await ask(engine, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
+    expect(await ask(batched, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
   const read = (key: string): Promise<ExportOutcome> => readFrom(bucket, key);
   for await (const { key, found } of everyKey(engine, {
     bucket,

@@ -5,9 +5,6 @@
  *
  *     lines ──► next batch ─┐ when the previous one is done
  *                           └─► find the new keys, read the others, then write all
- *
- * Concurrent commands share packets, commits and fsyncs on every replica. Starting each line as another ends would lose
- * that.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
@@ -29,7 +26,8 @@ import { executeWithRetry } from '../engine/backoff.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../formats/utf8-body.ts';
-import { BatchSize } from '../engine/batch-size.ts';
+import { inBatches } from '../engine/batches.ts';
+import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
@@ -42,8 +40,6 @@ const DEVICES_MS = 10_000;
 /** Minimum time between such waits. All owners of some keys may be offline for hours. */
 const WAIT_AGAIN_MS = 60_000;
 const ASK_AGAIN_MS = 500;
-/** Total size of the buffered lines. A larger line is processed alone. */
-const BYTES_AT_ONCE = 16 * 1024 * 1024;
 
 interface Waiting {
   readonly line: FileLine;
@@ -77,7 +73,7 @@ export function startImport(
   body: AsyncIterable<Buffer>,
   { contentType, ...choice }: ImportChoice,
 ): Importing {
-  const run = new ImportRun(engine, choice);
+  const run = new ImportRun(inBatches(engine), choice);
   const take = async (): Promise<ImportReport> => {
     try {
       for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) await run.take(line);
@@ -109,7 +105,7 @@ class ImportRun {
   readonly #begun = new Map<string, Promise<unknown>>();
   /** The running batch. */
   #batch: Promise<void> | undefined;
-  readonly #size = new BatchSize();
+  /** The size of the lines that are waiting or running. */
   #bytes = 0;
   /** When lines started waiting for unresponsive devices. */
   #silentMs: number | undefined;
@@ -155,8 +151,7 @@ class ImportRun {
     this.#next.set(id, { line, command });
     // Start after this event loop turn, so that lines that arrived together share a batch.
     this.#batch ??= nextTurn().then(() => this.#runBatch());
-    while (this.#next.size >= this.#size.keys || (this.#bytes > BYTES_AT_ONCE && this.#next.size > 0))
-      await this.#batch;
+    while (this.#next.size >= GROUP_KEYS || (this.#bytes > GROUP_BYTES && this.#next.size > 0)) await this.#batch;
   }
 
   async settled(): Promise<ImportReport> {
@@ -167,7 +162,6 @@ class ImportRun {
   /** Called after the last line. If the body was aborted, some lines may still be in flight. */
   async end(): Promise<void> {
     await this.#idle();
-    this.#size.end();
     await this.#returning.release();
   }
 
@@ -188,17 +182,16 @@ class ImportRun {
   }
 
   async #runBatch(): Promise<void> {
-    const beganMs = performance.now();
     const lines = [...this.#next.values()];
     this.#next.clear();
     const newKeys = await this.#newKeys.among(lines.map(({ command }) => command));
-    await Promise.all(
-      lines.map(async ({ line, command }) => {
-        await this.#importLine(line, command, newKeys.has(command));
-        this.#bytes -= line.bytes?.length ?? 0;
-      }),
-    );
-    this.#size.took(performance.now() - beganMs);
+    for (const group of groupsOf(lines, ({ command }) => (newKeys.has(command) ? 0 : UNSIZED_BYTES)))
+      await Promise.all(
+        group.map(async ({ line, command }) => {
+          await this.#importLine(line, command, newKeys.has(command));
+          this.#bytes -= line.bytes?.length ?? 0;
+        }),
+      );
     this.#batch = this.#next.size > 0 ? this.#runBatch() : undefined;
   }
 

@@ -6,6 +6,7 @@ import { expect } from '../engine/outcomes.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 import type { SchemaEngine } from './schemas.ts';
+import { inBatches } from '../engine/batches.ts';
 
 export async function isEmpty(engine: SchemaEngine, bucket: string): Promise<boolean> {
   // A page of deleted keys has no entries.
@@ -25,7 +26,7 @@ export async function storedFields(
 ): Promise<ReadonlySet<string>> {
   const [wanted, stored] = [new Set(fields), new Set<string>()];
   if (wanted.size === 0) return stored;
-  const access = new BulkAccess(engine, true);
+  const access = new BulkAccess(inBatches(engine), true);
   for await (const keys of pagesOf(engine, bucket))
     for await (const { found } of readKeys(keys.filter(only), (key) => access.read({ bucket, key }))) {
       for (const field of found.siblings.flatMap(({ value }) => fieldsIn(value)))

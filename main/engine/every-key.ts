@@ -6,9 +6,7 @@ import { ApiError } from '../contract/api-error.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { executeRequiringAllOwners, executeWithRetry } from './backoff.ts';
 import { t } from '../shared/messages/errors.ts';
-
-/** Concurrent reads. Results are still yielded in order. */
-const KEYS_AT_ONCE = 16;
+import { groupsOf, HISTORY_BYTES, UNSIZED_BYTES } from './groups.ts';
 
 export interface Walk<T> {
   readonly bucket: string;
@@ -23,14 +21,23 @@ export interface Walk<T> {
   readonly onAway?: (page: ListOutcome) => void;
   /** Selects the keys to read. */
   readonly only?: (entry: IndexEntry) => boolean;
+  /** Runs for a whole group of keys at once, so it must use an engine from `inBatches`. */
   readonly read: (key: string) => Promise<T>;
+  /** True if `read` reads the key's history, whose size the listing does not show. */
+  readonly readsHistory?: boolean;
 }
 
 /** @throws ApiError when a partition or a key cannot be read. */
 export async function* everyKey<T>(
   engine: Engine,
-  { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true, read }: Walk<T>,
+  { only = () => true, read, readsHistory = false, ...walk }: Walk<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway } = walk;
+  const bytesOf = ({ live, size }: IndexEntry): number => {
+    if (readsHistory) return HISTORY_BYTES;
+    // A listing shows only the size of the newest value.
+    return live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
+  };
   let after: string | undefined;
   do {
     const page = {
@@ -49,24 +56,19 @@ export async function* everyKey<T>(
     const { entries, next, partial, isMaybeStale = false } = outcome;
     if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
     onAway?.(outcome);
-    yield* readKeys(
-      entries.filter(only).map(({ key }) => key),
-      read,
-    );
+    for (const group of groupsOf(entries.filter(only), bytesOf))
+      yield* await Promise.all(group.map(async ({ key }) => ({ key, found: await read(key) })));
     after = next;
   } while (after !== undefined);
 }
 
-/** Reads several keys at a time, and yields them in the given order. */
+/** Reads a group of keys at a time, and yields them in the given order. */
 export async function* readKeys<T>(
   keys: readonly string[],
   read: Walk<T>['read'],
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
-  for (let from = 0; from < keys.length; from += KEYS_AT_ONCE) {
-    yield* await Promise.all(
-      keys.slice(from, from + KEYS_AT_ONCE).map(async (key) => ({ key, found: await read(key) })),
-    );
-  }
+  for (const group of groupsOf(keys, () => UNSIZED_BYTES))
+    yield* await Promise.all(group.map(async (key) => ({ key, found: await read(key) })));
 }
 
 /**

@@ -7,6 +7,8 @@ import type { RestoredKey, RestorePart, RestoreReport, UndoneApart } from '../co
 import { everyKey } from '../engine/every-key.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import { KeyRestorer, type KeyRestored } from './restore-key.ts';
+import { inBatches } from '../engine/batches.ts';
+import { groupsOf, HISTORY_BYTES } from '../engine/groups.ts';
 
 export interface RestoreOptions {
   readonly bucket: string;
@@ -20,7 +22,6 @@ export interface RestoreOptions {
 const NAMED_MAX = 1_000;
 /** Keys per `restorePart` call. */
 const LISTED = 200;
-const AT_ONCE = 16;
 
 /** @throws ApiError if a key cannot be read or written. Repeating the call resumes the restore. */
 export async function restoreBucket(
@@ -43,7 +44,7 @@ export async function restoreBucket(
     if (writtenAt <= at) counts.unchanged += 1;
     return writtenAt > at;
   };
-  const restorer = new KeyRestorer(engine, false);
+  const restorer = new KeyRestorer(inBatches(engine), false);
   const read = (key: string): Promise<KeyRestored> => restorer.restore({ bucket, key }, at, dryRun);
   for await (const { key, found } of everyKey(engine, {
     bucket,
@@ -54,6 +55,7 @@ export async function restoreBucket(
     onAway: (page) => restorer.away.note(page),
     only: isLater,
     read,
+    readsHistory: true,
   })) {
     if (found.is === 'unknown') unknown.push(key);
     else counts[found.is === 'changed' ? 'restored' : 'unchanged'] += 1;
@@ -85,7 +87,7 @@ export async function restorePart(
   engine: Engine,
   { bucket, at, dryRun, after, only }: RestorePartOptions,
 ): Promise<RestorePart> {
-  const restorer = new KeyRestorer(engine, true);
+  const restorer = new KeyRestorer(inBatches(engine), true);
   const restoreAll = async (keys: readonly string[]): Promise<RestorePart> => {
     const { done, failure } = await inGroups(keys, async (key) => ({
       key,
@@ -126,7 +128,7 @@ export async function undoRestore(
   bucket: string,
   restored: readonly RestoredKey[],
 ): Promise<{ readonly left: readonly string[] }> {
-  const restorer = new KeyRestorer(engine, true);
+  const restorer = new KeyRestorer(inBatches(engine), true);
   const { done, failure } = await inGroups(restored, async (one) => ({
     key: one.key,
     isUndone: await restorer.undo(bucket, one),
@@ -146,8 +148,8 @@ async function inGroups<T, R>(
   act: (one: T) => Promise<R>,
 ): Promise<{ readonly done: readonly R[]; readonly failure?: PromiseRejectedResult }> {
   const done: R[] = [];
-  for (let from = 0; from < all.length; from += AT_ONCE) {
-    const results = await Promise.allSettled(all.slice(from, from + AT_ONCE).map(act));
+  for (const group of groupsOf(all, () => HISTORY_BYTES)) {
+    const results = await Promise.allSettled(group.map(act));
     done.push(...results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
     const failure = results.find((result) => result.status === 'rejected');
     if (failure !== undefined) return { done, failure };

@@ -9,37 +9,53 @@ import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../shared/record-i
 import { isSameKey } from '../shared/same-key.ts';
 import { locate, sightingOf } from './locate.ts';
 import { type IdEngine, Registry } from './registry.ts';
+import { inBatches } from '../engine/batches.ts';
+import { UNSIZED_KEYS } from '../engine/groups.ts';
 
-const AT_ONCE = 32;
 const UNKNOWN: FoundRecord = { state: 'unknown' };
 
 /** The running requests of each member by key. Concurrent requests for one record share an id. */
 const issuing = new WeakMap<IdEngine, Map<string, Promise<string | null>>>();
 
-/** Returns the id of each key, and issues those that are missing. `null` if the key has no value. */
+/** The ids of one operation. Its concurrent requests form batches. */
+export class Ids {
+  readonly #registry: Registry;
+  readonly #running: Map<string, Promise<string | null>>;
+
+  /** @param engine The member's own engine, which identifies the member. */
+  constructor(engine: IdEngine) {
+    this.#registry = new Registry(inBatches(engine));
+    this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
+    issuing.set(engine, this.#running);
+  }
+
+  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value. */
+  idOf(name: KeyName): Promise<string | null> {
+    const slot = logOf(name);
+    const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));
+    this.#running.set(slot, id);
+    return id;
+  }
+
+  /** Returns the id's key. `null` if the record is deleted, or the text is no known id. */
+  async resolve(id: string): Promise<KeyName | null> {
+    const record = await find(this.#registry, id);
+    return record.state === 'found' ? { bucket: record.bucket, key: record.key } : null;
+  }
+}
+
 export function recordIds(
   engine: IdEngine,
   bucket: string,
   keys: readonly string[],
 ): Promise<readonly (string | null)[]> {
-  const registry = new Registry(engine);
-  const running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
-  issuing.set(engine, running);
-  return mapLimit(keys, AT_ONCE, (key) => {
-    const slot = logOf({ bucket, key });
-    const id = running.get(slot) ?? idOf(registry, { bucket, key }).finally(() => running.delete(slot));
-    running.set(slot, id);
-    return id;
-  });
+  const ids = new Ids(engine);
+  return mapLimit(keys, UNSIZED_KEYS, (key) => ids.idOf({ bucket, key }));
 }
 
-/** Returns the key of each id. `null` if the record is deleted, or the text is no known id. */
-export function resolveIds(engine: IdEngine, ids: readonly string[]): Promise<readonly (KeyName | null)[]> {
-  const registry = new Registry(engine);
-  return mapLimit(ids, AT_ONCE, async (id) => {
-    const record = await find(registry, id);
-    return record.state === 'found' ? { bucket: record.bucket, key: record.key } : null;
-  });
+export function resolveIds(engine: IdEngine, texts: readonly string[]): Promise<readonly (KeyName | null)[]> {
+  const ids = new Ids(engine);
+  return mapLimit(texts, UNSIZED_KEYS, (id) => ids.resolve(id));
 }
 
 export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {

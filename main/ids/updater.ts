@@ -7,6 +7,9 @@ import type { Engine } from '../engine/engine.ts';
 import { readMoves } from '../moves/move-log.ts';
 import { updateId } from './ids.ts';
 import { type IdEngine, idOfEntry, Registry } from './registry.ts';
+import { inBatches } from '../engine/batches.ts';
+import { UNSIZED_KEYS } from '../engine/groups.ts';
+import { eachLimit } from '../shared/each-limit.ts';
 
 export interface UpdaterInit {
   readonly engine: IdEngine & Pick<Engine, 'onKeyChange' | 'onNotice' | 'ownersOf'>;
@@ -42,7 +45,7 @@ export class IdUpdater {
   constructor(init: UpdaterInit) {
     this.#init = init;
     const { engine } = init;
-    this.#registry = new Registry(engine);
+    this.#registry = new Registry(inBatches(engine));
     this.#unsubscribes = [
       engine.onKeyChange(IDS_BUCKET, (key) => {
         const id = idOfEntry(key);
@@ -87,10 +90,12 @@ export class IdUpdater {
     const [lookups, ids] = [[...this.#waiting.values()], new Set(this.#arriving)];
     this.#waiting.clear();
     if (!this.#registry.exists) return;
-    for (const lookup of lookups)
-      await this.#attempt(async () => {
+    await eachLimit(lookups, UNSIZED_KEYS, (lookup) =>
+      this.#attempt(async () => {
         for (const id of await lookup(this.#registry)) ids.add(id);
-      });
+      }),
+    );
+    // Two ids may share a key's list, which concurrent updates would overwrite.
     for (const id of ids) await this.#update(id);
   }
 

@@ -13,6 +13,7 @@ import { idOf } from '../shared/links/resolve.ts';
 import { hasCode } from '../shared/reads.ts';
 import type { JobRecord, JobStep, Journal } from './journal.ts';
 import { relink, runStep } from './key-steps.ts';
+import { HISTORY_KEYS, UNSIZED_KEYS } from '../engine/groups.ts';
 
 export interface RunInit {
   readonly engine: IdEngine & SchemaEngine;
@@ -25,7 +26,6 @@ export interface RunInit {
   readonly onChange: (run: JobRun) => void;
 }
 
-const KEYS_AT_ONCE = 32;
 const FAILURES_MAX = 1_000;
 /** A resumed job repeats unreachable keys after these delays, because peers connect only after the start. */
 const RETRY_MS: readonly number[] = [2_000, 5_000, 15_000, 30_000];
@@ -137,7 +137,7 @@ export class JobRun {
 
   #attempt(steps: readonly JobStep[], stop = this.#stopping.signal): Promise<void> {
     const { engine, ports, closing, log, onChange } = this.#init;
-    return eachLimit(steps, KEYS_AT_ONCE, async (step) => {
+    return eachLimit(steps, this.record.kind === 'undeletion' ? HISTORY_KEYS : UNSIZED_KEYS, async (step) => {
       if (stop.aborted || closing.aborted) return;
       try {
         this.done.set(step, await runStep({ engine, ports, job: this.record, isResumed: this.#isResumed }, step));
@@ -178,7 +178,7 @@ export class JobRun {
       await journal.save({ ...this.record, ...(schemas && { schemas }), steps: moves, relink: plan });
     this.#areLinksIncomplete = !plan.complete;
     const names = new Map(moves.map(({ from, to }) => [idOf(from), to]));
-    await eachLimit(plan.sources, KEYS_AT_ONCE, async ({ bucket, key, rewrites }) => {
+    await eachLimit(plan.sources, UNSIZED_KEYS, async ({ bucket, key, rewrites }) => {
       if (closing.aborted) return;
       const name = names.get(idOf({ bucket, key })) ?? { bucket, key };
       const result = await relink(ports, name, rewrites).catch(() => 'skipped');

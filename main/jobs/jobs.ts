@@ -12,10 +12,11 @@ import { t } from '../shared/messages/errors.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { Journal, type JobRecord, type JobStep } from './journal.ts';
 import { deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
+import { inBatches } from '../engine/batches.ts';
 
 export interface JobsInit {
   readonly engine: Engine;
-  readonly ports: MovePorts;
+  readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly links: Pick<Links, 'planRelink' | 'attachmentsOf'>;
   readonly log: Log;
@@ -38,7 +39,15 @@ export class Jobs {
     this.#init = init;
     this.#journal = new Journal(init.store);
     const onChange = (run: JobRun): void => this.#report(run);
-    this.#runInit = { ...init, journal: this.#journal, closing: this.#closing.signal, onChange };
+    const engine = inBatches(init.engine);
+    this.#runInit = {
+      ...init,
+      engine,
+      ports: init.portsOf(engine),
+      journal: this.#journal,
+      closing: this.#closing.signal,
+      onChange,
+    };
   }
 
   /** Continues the jobs that the last run of the member left unfinished. */
@@ -62,7 +71,8 @@ export class Jobs {
   }
 
   async startMove(items: readonly MoveItem[]): Promise<Job> {
-    const { engine, links, ports } = this.#init;
+    const { engine, links } = this.#init;
+    const { ports } = this.#runInit;
     const steps = await moveSteps(engine, links, items);
     const [only] = steps;
     // A move that finds nothing must not create its target bucket.

@@ -24,6 +24,8 @@ import { mapLimit } from '../shared/each-limit.ts';
 import { distinctNames, type KnownKey } from '../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../shared/links/plan.ts';
 import { exactNamesOf, idOf } from '../shared/links/resolve.ts';
+import { inBatches } from '../engine/batches.ts';
+import { UNSIZED_KEYS } from '../engine/groups.ts';
 
 export interface LinksInit {
   readonly engine: Engine;
@@ -168,8 +170,9 @@ export class Links {
     const buckets = [...new Set(names.map(({ bucket }) => bucket))];
     const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#holdsAll(bucket)) : []);
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
-    const found = await mapLimit(wanted, READS_AT_ONCE, async ({ bucket, key }) => {
-      const values = await this.#valuesOf({ bucket, key }).catch((error: unknown) => {
+    const batched = inBatches(this.#engine);
+    const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
+      const values = await this.#valuesOf({ bucket, key }, batched).catch((error: unknown) => {
         if (error instanceof ApiError) return [];
         throw error;
       });
@@ -178,9 +181,9 @@ export class Links {
     return found.flat();
   }
 
-  async #valuesOf({ bucket, key }: KeyName): Promise<readonly Value[]> {
+  async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
     const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#holdsAll(bucket) } as const;
-    const { siblings } = expect(await executeWithRetry(this.#engine, command), 'read');
+    const { siblings } = expect(await executeWithRetry(engine, command), 'read');
     return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
   }
 }

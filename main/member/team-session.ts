@@ -173,10 +173,11 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   closers.push(keepJoined(local.engine, init.log));
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
-  const moves = { ...movePortsOf(keepingFiles(engine, files)), self: identity.signer.member };
+  const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
+  const moves = portsOf(engine);
   const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
   const links = new Links({ engine, search });
-  const jobs = new Jobs({ engine, ports: moves, store, links, log: init.log });
+  const jobs = new Jobs({ engine, portsOf, store, links, log: init.log });
   await jobs.resume();
   const collector = new Collector({
     engine,

@@ -4,8 +4,7 @@ import type { KeyName } from '../contract/index.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { movedTo } from './trail.ts';
-
-const READS_AT_ONCE = 16;
+import { UNSIZED_KEYS } from '../engine/groups.ts';
 
 type Counts = Pick<IndexEntry, 'live' | 'siblings'>;
 
@@ -21,7 +20,7 @@ export async function withoutLateEdits<Row>(
   });
   if (suspects.length === 0) return rows;
   const late = new Set<Row>();
-  await eachLimit(suspects, READS_AT_ONCE, async ({ row, name }) => {
+  await eachLimit(suspects, UNSIZED_KEYS, async ({ row, name }) => {
     const read = await ports.keys.read(name).catch(() => undefined);
     if (read !== undefined && (await isLateEdit(ports, name, read))) late.add(row);
   });

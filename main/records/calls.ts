@@ -42,6 +42,7 @@ import { withFallback } from '../engine/offline-fallback.ts';
 import { inKeyOrder } from '../engine/key-order.ts';
 import { patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
+import { inBatches } from '../engine/batches.ts';
 
 export type RecordsHost = WriteHost &
   CountsHost & {
@@ -201,7 +202,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         );
         return {
           ...rest,
-          entries: await withoutLateEdits(movePortsOf(engine), entries, (row) => [row.bucket, row.entry]),
+          entries: await withoutLateEdits(movePortsOf(inBatches(engine)), entries, (row) => [row.bucket, row.entry]),
         };
       });
       return toConflictPage(page);
@@ -336,7 +337,10 @@ async function listKeys(host: RecordsHost, range: KeyRange, after: string | unde
       'listed',
     );
     const listed = entries.filter((row) => !isEmptied(range.bucket, row));
-    return { ...rest, entries: await withoutLateEdits(movePortsOf(engine), listed, (row) => [range.bucket, row]) };
+    return {
+      ...rest,
+      entries: await withoutLateEdits(movePortsOf(inBatches(engine)), listed, (row) => [range.bucket, row]),
+    };
   });
 }
 

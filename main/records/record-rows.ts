@@ -12,10 +12,11 @@ import { executeWithRetry } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 import { isLateEdit } from '../moves/late-edits.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
+import { inBatches } from '../engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;
-const READ_AT_ONCE = 32;
 
 export interface Listed {
   readonly entries: readonly Pick<IndexEntry, 'key' | 'contentType' | 'size'>[];
@@ -30,10 +31,10 @@ export async function recordPage(
 ): Promise<RecordPage> {
   const shown = entries.slice(0, fitting(entries));
   const records = shown.filter(({ contentType }) => isJsonType(contentType));
-  const rows = await readRows(
+  const rows = await readGroups(
     engine,
     bucket,
-    records.map(({ key }) => key),
+    groupsOf(records, ({ size }) => size),
   );
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
   return {
@@ -45,14 +46,26 @@ export async function recordPage(
 }
 
 /** Reads the given records. Omits keys that are deleted or do not hold JSON. */
-export async function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
+export function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
+  const names = keys.map((key) => ({ key }));
+  return readGroups(
+    engine,
+    bucket,
+    groupsOf(names, () => UNSIZED_BYTES),
+  );
+}
+
+async function readGroups(
+  engine: Engine,
+  bucket: string,
+  groups: Iterable<readonly { readonly key: string }[]>,
+): Promise<readonly RecordRow[]> {
+  const batched = inBatches(engine);
   const rows: RecordRow[] = [];
   // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
   const isHere = engine.bucketSettings(bucket).n === 'all';
-  for (let from = 0; from < keys.length; from += READ_AT_ONCE) {
-    const read = await Promise.all(
-      keys.slice(from, from + READ_AT_ONCE).map((key) => readRow(engine, { bucket, key, isHere })),
-    );
+  for (const group of groups) {
+    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key, isHere })));
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;

@@ -12,6 +12,9 @@ import { picturesIn } from '../shared/links/pictures-in.ts';
 import type { Summary } from '../contract/summary.ts';
 import type { Phrase } from '../contract/index.ts';
 import { t } from '../shared/messages/summaries.ts';
+import { inBatches } from '../engine/batches.ts';
+import { UNSIZED_KEYS } from '../engine/groups.ts';
+import { mapLimit } from '../shared/each-limit.ts';
 
 const LINE_CHARS = 140;
 const FIELD_CHARS = 40;
@@ -25,7 +28,8 @@ export async function readSummaries(
   bucket: string,
   keys: readonly string[],
 ): Promise<readonly Summary[]> {
-  const read = await Promise.all(keys.map((key) => readSummary(engine, bucket, key)));
+  const batched = inBatches(engine);
+  const read = await mapLimit(keys, UNSIZED_KEYS, (key) => readSummary(batched, bucket, key));
   return read.filter((summary) => summary !== undefined);
 }
 

@@ -26,6 +26,7 @@ import { cellToText, type Cell } from '../shared/fields/cell.ts';
 import { revived, type Rows } from './sheet.ts';
 import { isTotalLabel } from './total-row.ts';
 import { t } from '../shared/messages/sheets.ts';
+import { inBatches } from '../engine/batches.ts';
 
 /** The limits of an Excel sheet. */
 const ROWS_MAX = 1_048_576;
@@ -69,7 +70,8 @@ export async function exportTable(
   const records = new PackedRows();
   const columns = new Set<string>();
   let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
-  const reach = new BulkAccess(engine, isHereEnough);
+  const batched = inBatches(engine);
+  const reach = new BulkAccess(batched, isHereEnough);
   const lacks = { something: false };
   const onAway = (page: Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>): void => {
     lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
@@ -78,8 +80,8 @@ export async function exportTable(
   const readVersions = async (name: KeyName): Promise<ReadOutcome['siblings']> => {
     const found = isHereEnough
       ? await reach.read(name)
-      : expect(await executeWithRetry(engine, { kind: 'get', ...name, acceptsMiss: false }), 'read');
-    const counted = found.siblings.length > 1 ? await withCounts(engine, name, found) : found;
+      : expect(await executeWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+    const counted = found.siblings.length > 1 ? await withCounts(batched, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
   const readRecord = async (name: KeyName) => newestRecord(await readVersions(name))?.json;

@@ -29,11 +29,14 @@ import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 import type { Column } from './table.ts';
 import { t } from '../shared/messages/sheets.ts';
+import { inBatches } from '../engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { NewKeys } from '../engine/new-keys.ts';
 
-const ROWS_AT_ONCE = 16;
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
 const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
+const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
 
 type Failure = SheetReport['failures'][number];
 type Counts = { written: number; unchanged: number; later: number };
@@ -51,7 +54,7 @@ interface ImportOptions extends LinkOptions {
   readonly keepsLater?: boolean;
   /** Called before the first row, with the columns as adjusted to the existing records. */
   readonly onColumns?: (columns: readonly Column[]) => void;
-  /** Called after each row. Returning `false` stops the import. */
+  /** Called after each row. Returning `false` stops the import after the rows that have begun. */
   readonly onRow?: () => boolean;
   readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
   /** Awaited before each write, with the cells of its row. */
@@ -70,32 +73,33 @@ export async function importTable(
   const failures: Failure[] = [];
   const giveWay = createYielder();
   const away = new OfflineDevices();
-  const reach = new BulkAccess(engine, isHereEnough);
+  const batched = inBatches(engine);
+  const reach = new BulkAccess(batched, isHereEnough);
+  const newKeys = new NewKeys(engine, (page) => away.note(page));
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const links = new LinkCells(engine, table, options);
-  const context = { keepsLater: false, ...options, engine, away, links };
+  const context = { keepsLater: false, ...options, engine: batched, away, links };
   const run = { isStopped: false };
-  const work = async (rows: Iterable<KeyedRow>): Promise<void> => {
-    // The workers share one iterator, so each row is imported once.
-    for (const row of rows) {
-      await giveWay();
-      try {
-        const { is, isLater } = await importRow(reach, table, row, context);
-        counts[is] += 1;
-        counts.later += Number(isLater);
-      } catch (error) {
-        const { code, message } = errorBody(error);
-        const phrase = error instanceof ApiError ? error.phrase : undefined;
-        failures.push({ row: row.number, code, message, ...(phrase && { phrase }) });
-      }
-      if (onRow?.() === false) run.isStopped = true;
-      if (run.isStopped) return;
+  const work = async (row: KeyedRow, isNew: boolean): Promise<void> => {
+    try {
+      const { is, isLater } = await importRow(reach, table, { row, isNew }, context);
+      counts[is] += 1;
+      counts.later += Number(isLater);
+    } catch (error) {
+      const { code, message } = errorBody(error);
+      const phrase = error instanceof ApiError ? error.phrase : undefined;
+      failures.push({ row: row.number, code, message, ...(phrase && { phrase }) });
     }
+    if (onRow?.() === false) run.isStopped = true;
   };
-  for (const batch of links.batches()) {
-    const rows = batch.values();
-    if (!run.isStopped) await Promise.all(Array.from({ length: ROWS_AT_ONCE }, () => work(rows)));
+  for (const rows of links.rounds().flatMap((round) => [...groupsOf(round, bytesOf)])) {
+    if (run.isStopped) break;
+    const added = await newRows(newKeys, bucket, rows);
+    for (const group of groupsOf(rows, (row) => (added.has(row) ? 0 : UNSIZED_BYTES))) {
+      await giveWay();
+      if (!run.isStopped) await Promise.all(group.map((row) => work(row, added.has(row))));
+    }
   }
   const columns = table.columns.map(({ name, kind, isEitherDate }) => ({
     name,
@@ -114,6 +118,20 @@ export async function importTable(
     failed: failures.length,
     ...away.field,
   };
+}
+
+/** Approximates the size of a row's record. */
+function bytesOf({ cells }: KeyedRow): number {
+  return cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
+}
+
+/** The rows whose keys were never written, as far as a listing shows. They need no read. */
+async function newRows(newKeys: NewKeys, bucket: string, rows: readonly KeyedRow[]): Promise<ReadonlySet<KeyedRow>> {
+  const names = rows.flatMap((row) =>
+    typeof row.key === 'string' && row.plainKey === undefined ? [{ bucket, key: row.key, row }] : [],
+  );
+  const found = await newKeys.among(names);
+  return new Set(names.filter((name) => found.has(name)).map(({ row }) => row));
 }
 
 /**
@@ -199,7 +217,7 @@ interface RowContext extends ImportOptions {
 async function importRow(
   reach: BulkAccess,
   table: KeyedTable,
-  row: KeyedRow,
+  { row, isNew }: { readonly row: KeyedRow; readonly isNew: boolean },
   { engine, bucket, dryRun, keepsLater, away, links, beforeWrite, onWritten, onWarning }: RowContext,
 ): Promise<Imported> {
   const { isNumbered } = row;
@@ -213,7 +231,7 @@ async function importRow(
   const {
     key,
     read: { context, siblings },
-  } = await readNamed(readKey, row.key, row.plainKey);
+  } = isNew ? { key: row.key, read: NEVER_WRITTEN } : await readNamed(readKey, row.key, row.plainKey);
   const { stored, before } = storedVersion(key, siblings);
   const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);

@@ -10,6 +10,7 @@ import { isFile } from '../shared/content-type.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, SizeCount, type Footprint } from './size-count.ts';
 import { bucketsOf, trashItems } from './trash-items.ts';
+import { inBatches } from '../engine/batches.ts';
 
 type Use = 'current' | 'earlier' | 'trash';
 
@@ -18,7 +19,7 @@ const LARGEST = 20;
 const USES: readonly Use[] = ['current', 'earlier', 'trash'];
 
 export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<Omit<SpaceReport, 'device'>> {
-  const ports = movePortsOf(engine);
+  const ports = movePortsOf(inBatches(engine));
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
@@ -42,7 +43,7 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
       return { current: footprintOf(siblings), earlier: footprintOf(versions) };
     };
     const walk = { bucket, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
-    for await (const { found: file } of everyKey(engine, { ...walk, onAway, only, read }))
+    for await (const { found: file } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
       for (const use of ['current', 'earlier'] as const) found.push({ bucket, use, footprint: file[use] });
     for (const { footprint } of await trashItems(engine, isEmptied, { bucket }, onAway)) {
       found.push({ bucket, use: 'trash', footprint });

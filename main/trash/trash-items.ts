@@ -13,6 +13,7 @@ import { staysOf } from './deleted-versions.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
 import type { Marker } from './trash-records.ts';
+import { inBatches } from '../engine/batches.ts';
 
 export interface TrashItem extends KeyName {
   readonly deletedAt: number;
@@ -32,7 +33,7 @@ export async function trashItems(
   scope: TrashScope,
   onAway: (page: ListOutcome) => void = () => undefined,
 ): Promise<readonly TrashItem[]> {
-  const ports = movePortsOf(engine);
+  const ports = movePortsOf(inBatches(engine));
   const items: TrashItem[] = [];
   for (const bucket of scope.bucket === undefined ? await bucketsOf(engine) : [scope.bucket]) {
     const deletedAt = new Map<string, number>();
@@ -44,7 +45,8 @@ export async function trashItems(
     };
     const read = (key: string) => itemOf(ports, { bucket, key }, deletedAt.get(key) ?? 0);
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const { found } of everyKey(engine, { ...walk, onAway, only, read })) if (found) items.push(found);
+    for await (const { found } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
+      if (found) items.push(found);
   }
   return items;
 }

@@ -90,6 +90,8 @@ async function inNewTeam(work: (here: RunningMember, dir: string) => Promise<voi
     const [here] = members;
     if (here === undefined) throw new Error('three members are needed');
     await mustBe(200, here.ask('PUT', `/v1/buckets/${BUCKET}`, { body: JSON.stringify({ n: 'all' }) }));
+    // The index otherwise opens ten seconds after the start, when a short import may be over.
+    for (const member of members) await mustBe(200, member.ask('GET', '/v1/search?q=order'));
     await untilQuiet(pids);
     await work(here, dir);
   } finally {

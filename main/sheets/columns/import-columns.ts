@@ -12,6 +12,7 @@ import { recordIn } from '../record-row.ts';
 import type { ColumnPlan, Folder } from './column-plan.ts';
 import { choicesIn } from './declared-cells.ts';
 import { withChoices } from './proposals.ts';
+import { inBatches } from '../../engine/batches.ts';
 
 const SAMPLE_RECORDS = 20;
 /** Pages may hold only notes or deleted keys. */
@@ -30,7 +31,7 @@ export async function readFolder(engine: Engine, bucket: string): Promise<Folder
     keys.push(...page.entries.filter(({ contentType }) => isJsonType(contentType)).map(({ key }) => key));
     after = page.next;
   }
-  const reach = new BulkAccess(engine, true);
+  const reach = new BulkAccess(inBatches(engine), true);
   const fieldsOf = async (key: string): Promise<readonly string[]> => {
     const read = await reach.read({ bucket, key }).catch(() => undefined);
     const records = (read?.siblings ?? []).map(({ value = [] }) => recordIn(Buffer.from(value).toString()));

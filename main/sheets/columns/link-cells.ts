@@ -1,14 +1,18 @@
 /** Turns the titles in an import's link columns into permanent ids. */
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../engine/engine.ts';
+import { inBatches } from '../../engine/batches.ts';
 import { BulkAccess } from '../../engine/offline-fallback.ts';
 import { toKey } from '../../formats/names.ts';
-import { recordIds, resolveIds } from '../../ids/ids.ts';
+import { Ids } from '../../ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../shared/fields/cell.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import { recordIn } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
+
+/** Rows in or behind a cycle are written in small groups, so that they can link to the rows further up. */
+const CYCLE_ROWS = 16;
 
 export interface LinkOptions {
   readonly bucket: string;
@@ -19,6 +23,7 @@ export interface LinkOptions {
 
 export class LinkCells {
   readonly #engine: Engine;
+  readonly #registry: Ids;
   readonly #bucket: string;
   readonly #dryRun: boolean;
   readonly #onMissingLink: LinkOptions['onMissingLink'];
@@ -30,7 +35,8 @@ export class LinkCells {
 
   constructor(engine: Engine, table: KeyedTable, { bucket, dryRun, onMissingLink }: LinkOptions) {
     this.#onMissingLink = onMissingLink;
-    this.#engine = engine;
+    this.#engine = inBatches(engine);
+    this.#registry = new Ids(engine);
     this.#bucket = bucket;
     this.#dryRun = dryRun;
     this.#table = table;
@@ -38,8 +44,8 @@ export class LinkCells {
     this.#rowsByKey = new Map(this.#columns.length === 0 ? [] : table.rows.map((row) => [row.key, row]));
   }
 
-  /** Groups the rows so that each comes after the rows that it links to. The last group has those in a cycle. */
-  batches(): readonly (readonly KeyedRow[])[] {
+  /** Groups the rows so that each comes after the rows that it links to. The last groups have those in a cycle. */
+  rounds(): readonly (readonly KeyedRow[])[] {
     const inner = this.#columns.filter(({ spec }) => spec?.folder === this.#bucket);
     if (inner.length === 0) return [this.#table.rows];
     const waiting = new Map<KeyedRow, number>();
@@ -57,7 +63,9 @@ export class LinkCells {
         .flatMap((row) => linkedBy.get(row) ?? [])
         .filter((row) => waiting.set(row, (waiting.get(row) ?? 0) - 1).get(row) === 0);
     }
-    return [...batches, [...waiting.keys()]];
+    const others = [...waiting.keys()];
+    for (let from = 0; from < others.length; from += CYCLE_ROWS) batches.push(others.slice(from, from + CYCLE_ROWS));
+    return batches;
   }
 
   /**
@@ -84,7 +92,7 @@ export class LinkCells {
   }
 
   #titleOf(id: string): Promise<string | undefined> {
-    const title = this.#titles.get(id) ?? resolveIds(this.#engine, [id]).then(([name]) => name?.key);
+    const title = this.#titles.get(id) ?? this.#registry.resolve(id).then((name) => name?.key);
     this.#titles.set(id, title);
     return title;
   }
@@ -99,7 +107,7 @@ export class LinkCells {
 
   /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */
   async #lookUp({ bucket, key }: KeyName): Promise<string | null> {
-    if (!this.#dryRun) return (await recordIds(this.#engine, bucket, [key]))[0] ?? null;
+    if (!this.#dryRun) return this.#registry.idOf({ bucket, key });
     const { siblings } = await new BulkAccess(this.#engine, true).read({ bucket, key });
     const exists = siblings.some(({ value }) => value !== undefined);
     return exists || (bucket === this.#bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;

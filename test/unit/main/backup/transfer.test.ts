@@ -423,18 +423,13 @@ test('BK-10 refused lines are reported, at most 100', async () => {
 });
 
 test('BK-16 concurrent imports leave capacity for interactive requests', async () => {
-  let [underWay, most] = [0, 0];
-  const engine = unlisted(async () => {
-    most = Math.max(most, (underWay += 1));
-    await new Promise(setImmediate);
-    underWay -= 1;
+  const batches = new Set<symbol | undefined>();
+  const engine = unlisted((command) => {
+    batches.add('batch' in command ? command.batch : undefined);
     return { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
   });
   const lines = Array.from({ length: 1_000 }, (_, index) => keyLineOf(`k${index}`));
   const importOne = () => importLines(engine, bodyOf(...lines), { dryRun: false });
   await Promise.all(Array.from({ length: 8 }, importOne));
-  assert.ok(most <= 8 * 16, `${most} at once`);
-  most = 0;
-  await importOne();
-  assert.equal(most, 64);
+  assert.deepEqual([batches.size, batches.has(undefined)], [8, false]);
 });
