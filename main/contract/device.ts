@@ -6,7 +6,7 @@ export interface DeviceCalls {
     readonly name: string;
     readonly person: string | null;
   };
-  /** Encrypts or decrypts the file that holds this device's key. */
+  /** Encrypts or decrypts the file that holds this device's key. Takes either `passphrase` or `keychain`. */
   protectKey: (params: KeyChoice) => AccessInfo;
   /** Phones that may use this device's window. */
   phones: (params: Record<string, never>) => Phones;

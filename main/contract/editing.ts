@@ -4,11 +4,13 @@ import type { Phrase } from './phrase.ts';
 import type { KeyName } from './records.ts';
 
 export interface EditingCalls {
-  /**
-   * Returns the key's working copy, after fetching the current version if necessary. With `waitMs`, it returns
-   * `fetching` after that time; repeat the call to keep waiting.
-   */
-  edit: (params: KeyName & { readonly waitMs?: number }) => WorkingCopy | Fetching;
+  /** Returns the key's working copy, after fetching the current version if necessary. */
+  edit: (
+    params: KeyName & {
+      /** Returns `fetching` after this time. Repeat the call to keep waiting. */
+      readonly waitMs?: number;
+    },
+  ) => WorkingCopy | Fetching;
   /** Lists this device's working copies, most recently used first. */
   edits: (params: Record<string, never>) => { readonly copies: readonly WorkingCopy[] };
   /**

@@ -4,10 +4,17 @@ import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, Rec
 
 export interface HistoryCalls {
   /** Lists a key's earlier versions, even if the key is deleted. */
-  history: (params: KeyName & Pick<ReadOptions, 'r' | 'timeoutMs'> & { readonly withOlder?: boolean }) => HistoryResult;
-  /** Overwrites the bucket with its state at the time `at` (ISO 8601). */
+  history: (
+    params: KeyName &
+      Pick<ReadOptions, 'r' | 'timeoutMs'> & {
+        /** Adds the landmarks that are kept beyond the recent versions. */
+        readonly withOlder?: boolean;
+      },
+  ) => HistoryResult;
+  /** Overwrites the bucket with its state at the time `at`. */
   restoreBucket: (params: {
     readonly bucket: string;
+    /** ISO 8601, in local time if it has no zone. */
     readonly at: string;
     readonly prefix?: string;
     readonly dryRun?: boolean;

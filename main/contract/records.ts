@@ -15,13 +15,15 @@ export interface RecordCalls {
       },
   ) => WriteResult;
   delete: (params: KeyName & WriteOptions & { readonly context: string }) => WriteResult;
-  /** `deleted` includes deleted keys. `here` lists from the local store if it holds the whole bucket. */
+  /** Lists keys in the order of their bytes. A page may be short or empty and still have `next`. */
   keys: (params: {
     readonly bucket: string;
     readonly prefix?: string;
     readonly after?: string;
     readonly limit?: number;
+    /** Includes deleted keys. */
     readonly deleted?: boolean;
+    /** Lists from the local store if it holds the whole bucket. */
     readonly here?: boolean;
   }) => KeyPage;
   /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */

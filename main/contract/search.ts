@@ -3,8 +3,10 @@
 export interface SearchCalls {
   /** Searches the records on this device. Each word of `q` must be a prefix of a word in a name, text or field. A permanent id finds its record alone. */
   search: (params: {
+    /** The words to find, or a permanent id. */
     readonly q: string;
     readonly bucket?: string;
+    /** A key prefix that ends with a slash. */
     readonly folder?: string;
     readonly limit?: number;
     readonly after?: string;

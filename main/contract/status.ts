@@ -12,10 +12,12 @@ export interface StatusCalls {
   status: (params: Record<string, never>) => Status;
   /** Diagnoses sync problems. Also works without a team. */
   doctor: (params: Record<string, never>) => DoctorReport;
-  /**
-   * Lists a limited number of events since startup. `after` selects the entries added or updated since that revision.
-   */
-  activity: (params: { readonly after?: number; readonly limit?: number }) => ActivityPage;
+  /** Lists a limited number of recent events. */
+  activity: (params: {
+    /** The `latest` of an earlier page. Selects the entries added or updated since. */
+    readonly after?: number;
+    readonly limit?: number;
+  }) => ActivityPage;
   /** Runs anti-entropy with all live members, for one bucket or all. Returns when finished. */
   repair: (params: { readonly bucket?: string }) => RepairReport;
 }

@@ -1,6 +1,6 @@
 /** `npm run openapi`: generates the response schemas of the OpenAPI document from the types in `main/contract/`. */
 import { writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import ts from 'typescript';
 import { CALLS, isCallName } from '../api/calls.ts';
 import type { CallSchemas, ContractSchemas } from '../api/openapi/contract.ts';
@@ -38,6 +38,7 @@ export function contractSchemas(): ContractSchemas {
       .flatMap((params) => schemas.propertiesOf(checker.getTypeOfSymbol(params)))
       .flatMap((one) => Object.values(schemas.descriptionOf(one)).map((comment) => [one.name, comment] as const));
     return {
+      tag: basename(call.valueDeclaration?.getSourceFile().fileName ?? '', '.ts'),
       ...schemas.descriptionOf(call),
       ...(comments.length > 0 && { params: Object.fromEntries(comments) }),
       ...(CALLS[call.name].http !== undefined && { result: schemas.schemaOf(signature.getReturnType()) }),

@@ -15,6 +15,7 @@ interface Response {
 interface Operation {
   readonly operationId: string;
   readonly summary: string;
+  readonly tags: readonly unknown[];
   readonly security?: readonly unknown[];
   readonly parameters: readonly {
     readonly name: string;

@@ -10,6 +10,7 @@ import { findVersion } from '../../files/one-version.ts';
 
 const OPERATION: Operation = {
   id: 'download',
+  tag: 'files',
   summary: 'Download a version through a link that the window has requested',
   isPublic: true,
   parameters: {

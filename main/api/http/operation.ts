@@ -8,6 +8,8 @@ export interface Operation {
   /** One line, without a full stop. */
   readonly summary: string;
   readonly description?: string;
+  /** Groups operations. Default: the name of the contract's file that has `call`. */
+  readonly tag?: string;
   /** The call whose declaration and doc comments describe the parameters. */
   readonly call?: CallName;
   /** The same object that the handler passes to `pick`. */

@@ -12,6 +12,8 @@ export interface ContractSchemas {
 }
 
 export interface CallSchemas {
+  /** The name of the contract's file that has the call, such as `records`. */
+  readonly tag: string;
   /** The call's doc comment. */
   readonly description?: string;
   /** The doc comments of its parameters. */

@@ -69,11 +69,13 @@ export function openApiDocument(routes: readonly Route[], version: string): obje
 }
 
 function operationOf({ path, operation }: Route): object {
-  const { id, summary, description, call, isPublic } = operation;
+  const { id, summary, description, tag, call, isPublic } = operation;
+  const contract = CONTRACT.calls[call ?? ''];
   return {
     operationId: id,
     summary,
-    description: description ?? CONTRACT.calls[call ?? '']?.description,
+    description: description ?? contract?.description,
+    tags: [tag ?? contract?.tag],
     security: isPublic && [],
     ...requestOf(path, operation),
     responses: responsesOf(operation),
@@ -129,8 +131,11 @@ function responsesOf({ responses, errors = [], body, call, isPublic }: Operation
   const own: Record<number, Answer> = {};
   for (const status of [...codes].map(statusOf)) {
     const named = [...codes].filter((code) => statusOf(code) === status).map((code) => `\`${code}\``);
-    const others = status in COMMON_ERRORS ? ', or one of the errors of all routes' : '';
-    own[status] = { description: `${named.join(', ')}${others}.`, content: json('error') };
+    const others = COMMON_ERRORS[status]?.description;
+    own[status] = {
+      description: `${named.join(', ')}.${others === undefined ? '' : ` Otherwise: ${others}`}`,
+      content: json('error'),
+    };
   }
   return {
     ...Object.fromEntries(common.map(([status, { name }]) => [status, { $ref: `#/components/responses/${name}` }])),

@@ -92,12 +92,13 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       operation: {
         id: 'put',
         summary: 'Write a value or a file',
-        description: 'The body is stored as sent. Without `X-Causal-Context`, it becomes a sibling of existing values.',
+        description:
+          'The body and its content type are stored as sent. Without `X-Causal-Context`, it becomes a sibling of existing values.',
         call: 'put',
         query: PUT_QUERY,
         parameters: UPLOAD_PARAMETER,
         headers: { 'X-Causal-Context': 'optional', 'Idempotency-Key': 'optional', 'Content-Range': 'optional' },
-        body: { '*/*': 'bytes' },
+        body: { 'application/octet-stream': 'bytes', '*/*': 'bytes' },
         responses: WRITTEN,
         errors: ['CONTEXT_MISMATCH', 'NOT_FOUND'],
       },
@@ -121,6 +122,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       path: `${KEY}/upload`,
       operation: {
         id: 'uploadProgress',
+        tag: 'files',
         summary: 'Find where to resume an upload',
         query: UPLOAD_QUERY,
         parameters: UPLOAD_PARAMETER,

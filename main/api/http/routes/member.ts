@@ -16,6 +16,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
       path: '/healthz',
       operation: {
         id: 'health',
+        tag: 'status',
         summary: 'Check whether the member is serving',
         isPublic: true,
         responses: {
@@ -33,6 +34,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
       path: '/metrics',
       operation: {
         id: 'metrics',
+        tag: 'status',
         summary: 'Read the Prometheus metrics',
         responses: { 200: { description: 'Prometheus’s text format.', content: { 'text/plain': 'text' } } },
       },
@@ -45,6 +47,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
       path: '/v1/openapi.json',
       operation: {
         id: 'openApi',
+        tag: 'status',
         summary: 'Read this document',
         responses: { 200: { description: 'OpenAPI 3.1.', content: json('object') } },
       },

@@ -33,6 +33,7 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       path: '/v1/buckets/:bucket/import',
       operation: {
         id: 'importSheet',
+        tag: 'sheets',
         summary: 'Import a spreadsheet as records',
         query: IMPORT_QUERY,
         parameters: {
@@ -71,6 +72,7 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       path: '/v1/buckets/:bucket/export',
       operation: {
         id: 'exportSheet',
+        tag: 'sheets',
         summary: 'Export the records of a bucket as a spreadsheet',
         query: EXPORT_QUERY,
         parameters: { format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx'] } },

@@ -39,6 +39,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
       path: '/v1/watch',
       operation: {
         id: 'watch',
+        tag: 'records',
         summary: 'Watch the writes that this member coordinates or stores',
         query: WATCH_QUERY,
         responses: {
@@ -63,6 +64,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
       path: '/v1/export',
       operation: {
         id: 'exportBackup',
+        tag: 'backup',
         summary: 'Export one bucket or all as a backup',
         query: EXPORT_QUERY,
         parameters: {
@@ -100,6 +102,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
       path: '/v1/import',
       operation: {
         id: 'importBackup',
+        tag: 'backup',
         summary: 'Merge a backup into the team’s data',
         query: IMPORT_QUERY,
         parameters: { bringBack: { description: 'Overwrites values that were changed or deleted since the export.' } },

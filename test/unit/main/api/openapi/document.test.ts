@@ -29,7 +29,10 @@ test('DM-158 the document has every route and no other, each with its own id and
     routes.map(({ method, path }) => `${method} ${path}`).sort(),
   );
   assert.equal(new Set(operations.map(({ operationId }) => operationId)).size, routes.length);
-  for (const { summary } of operations) assert.match(summary, /^[A-Z].{8,78}[^.]$/);
+  for (const { summary, tags } of operations) {
+    assert.match(summary, /^[A-Z].{8,78}[^.]$/);
+    assert.equal(typeof tags[0], 'string', summary);
+  }
 });
 
 test('DM-158 a route takes every required parameter of its call, and names no unknown one', () => {
