@@ -3,9 +3,10 @@
  * judge each key as a single request, and the shrinker removes keys one by one. Batches use their own random
  * generators, so the rest of the plan is unaffected.
  */
-import type { Batches, Swarm } from './options.ts';
+import type { Swarm } from './options.ts';
+import { NAMES, QUIET } from './options.ts';
 import { SeededRandom } from './random.ts';
-import type { Operation, Verb } from './step.ts';
+import type { FaultStep, Operation, Verb } from './step.ts';
 
 /** Limits the operations of all groups together, because the checkers' time grows with the writes of a key. */
 const OPERATIONS_MAX = 90;
@@ -14,11 +15,38 @@ const SIZES = [1, 2, 2, 3, 3, 5, 8, 12, 30];
 /** Draws one operation of a client. */
 export type DrawOperation = (random: SeededRandom, client: string, value: string) => Operation;
 
-export function drawBatches(seed: number, isOn: boolean | undefined): Batches | undefined {
+type BatchOptions = Pick<Swarm, 'batches' | 'batchKeysAtOnce' | 'batchKeysMax' | 'older' | 'downgraded'>;
+
+export function drawBatches(seed: number, members: number, isOn: boolean | undefined): BatchOptions {
   const random = new SeededRandom(seed, 'batches');
   const isDrawn = random.chance(0.75);
-  if (isOn === false || !(isDrawn || isOn === true)) return undefined;
-  return { count: random.between(2, 12), moreKeys: random.pick([0, 3, 10]) };
+  const { batchKeysAtOnce, batchKeysMax, older, downgraded } = QUIET;
+  if (isOn === false || !(isDrawn || isOn === true))
+    return { batches: undefined, batchKeysAtOnce, batchKeysMax, older, downgraded };
+  const some = (): readonly string[] =>
+    random.chance(0.25) ? NAMES.slice(0, members).filter(() => random.chance(0.4)) : [];
+  return {
+    batches: { count: random.between(2, 12), moreKeys: random.pick([0, 3, 10]), turnShare: random.pick([0, 0.3, 0.6]) },
+    batchKeysAtOnce: random.chance(0.4) ? random.pick([1, 2, 5]) : batchKeysAtOnce,
+    batchKeysMax: random.chance(0.2) ? random.pick([1, 10]) : batchKeysMax,
+    older: some(),
+    downgraded: some(),
+  };
+}
+
+/** Restarts each member that changes its release, once or twice. */
+export function drawDowngrades({ seed, safetyMs, downgraded }: Swarm): readonly FaultStep[] {
+  const random = new SeededRandom(seed, 'downgrades');
+  return downgraded.flatMap((member) =>
+    Array.from({ length: random.between(1, 2) }, (): FaultStep => ({
+      type: 'fault',
+      atMs: random.between(1_000, safetyMs - 1),
+      kind: random.pick(['crash', 'stop'] as const),
+      who: [member],
+      forMs: random.between(1, 1_000),
+      amount: undefined,
+    })),
+  );
 }
 
 export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOperation): readonly Operation[] {
@@ -30,7 +58,7 @@ export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOpe
     const shared = {
       atMs: random.between(100, safetyMs - 1),
       member: random.pick(names),
-      group: { kind: 'batch', name: `g${group}` } as const,
+      group: { kind: random.chance(batches.turnShare) ? 'turn' : 'batch', name: `g${group}` } as const,
     };
     const client = `c${random.between(1, swarm.clients)}`;
     for (let index = random.pick(SIZES); index > 0; index -= 1) {

@@ -1,6 +1,7 @@
 /** Runs a plan's operations as clients that know only the replies they receive. */
 import { NO_RETRY } from '../../p2p/causality/replaced-writes.ts';
 import type { Command, ExportOutcome, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
+import { isKeyCommand } from '../../p2p/kernel/commands.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { checkCopies, checkHolders, isRingMoving } from './checkers/copies.ts';
@@ -12,10 +13,10 @@ import { watchPartial } from './checkers/partial.ts';
 import type { Progress } from './checkers/progress.ts';
 import { watchVersions } from './checkers/versions.ts';
 import { exportBucket } from './exporting.ts';
-import type { Prepare, Request, WithMember } from './groups.ts';
+import type { Prepare, WithMember } from './groups.ts';
 import { Groups } from './groups.ts';
 import type { History, WriteRecord } from './history.ts';
-import type { SimMember } from './member.ts';
+import type { Request, SimMember } from './member.ts';
 import { edited, editOf } from './papers.ts';
 import type { PagedCommand } from './paging.ts';
 import { pageThrough } from './paging.ts';
@@ -208,7 +209,15 @@ export class Clients {
     const judge = watchFound(this.#sim, this.#history, member, refs);
     exportBucket({
       bucket: operation.bucket,
-      ask: (command, answer) => member.execute(command, answer),
+      isAtOnce: operation.group !== undefined,
+      ask: (command, answer) =>
+        this.#send(
+          isKeyCommand(command) ? operation.group : undefined,
+          () => ({ command, answer }),
+          (send) => {
+            if (member.isRunning) send(member);
+          },
+        ),
       done: (keys, outcome) => {
         for (const ref of refs) if (keys?.has(ref.key) === false) judge(ref);
         done(outcome);
@@ -219,7 +228,7 @@ export class Clients {
   /** Imports a backup that is a few seconds old. Writes that the key still has, or has replaced, are unaffected. */
   #import(operation: Operation, ref: KeyRef, done: Done): void {
     const { bucket, key } = ref;
-    const restore = ({ context, siblings }: ExportOutcome): Request => {
+    const restore = ({ context, siblings }: ExportOutcome): Request<Command> => {
       this.#history.imported(ref, siblings);
       const stale = operation.sloppy === true && { acceptsStale: true };
       return { command: { kind: 'import', bucket, key, context, siblings, dryRun: false, ...stale }, answer: done };

@@ -10,12 +10,15 @@ const PAGE = 20;
 
 export interface Exporting {
   readonly bucket: BucketName;
+  /** True if all keys are requested at once, as for a batch. Otherwise each waits for the one before. */
+  readonly isAtOnce: boolean;
   readonly ask: (command: Command, done: (outcome: Outcome | undefined) => void) => void;
   /** Receives the exported keys that have a value, or `undefined` if the export aborted or may be stale. */
   readonly done: (keys: ReadonlySet<string> | undefined, outcome: Outcome | undefined) => void;
 }
 
-export function exportBucket({ bucket, ask, done }: Exporting): void {
+export function exportBucket(exporting: Exporting): void {
+  const { bucket, ask, done } = exporting;
   let isShort = false;
   const list: PagedCommand = { kind: 'list', bucket, prefix: '', limit: PAGE, withDeleted: true, isThorough: true };
   ask({ kind: 'buckets' }, (buckets) => {
@@ -33,31 +36,34 @@ export function exportBucket({ bucket, ask, done }: Exporting): void {
         if (rows === undefined || isShort) done(undefined, outcome);
         else
           exportKeys(
-            bucket,
+            exporting,
             rows.map(({ key }) => key),
-            ask,
-            done,
           );
       },
     });
   });
 }
 
-function exportKeys(bucket: BucketName, keys: readonly string[], ask: Exporting['ask'], done: Exporting['done']): void {
+function exportKeys({ bucket, isAtOnce, ask, done }: Exporting, keys: readonly string[]): void {
   const found = new Set<string>();
-  const next = ([key, ...others]: readonly string[], last: Outcome | undefined): void => {
-    if (key === undefined) {
-      done(found, last);
-      return;
-    }
-    ask({ kind: 'export', bucket, key }, (outcome) => {
-      if (outcome?.kind !== 'exported') {
-        done(undefined, outcome);
-        return;
-      }
-      if (outcome.siblings.some(({ value }) => value !== undefined)) found.add(key);
-      next(others, outcome);
-    });
+  const waiting = [...keys];
+  let left = keys.length;
+  let hasFailed = false;
+  const next = (): void => {
+    for (const key of waiting.splice(0, isAtOnce ? Infinity : 1))
+      ask({ kind: 'export', bucket, key }, (outcome) => {
+        if (hasFailed) return;
+        if (outcome?.kind !== 'exported') {
+          hasFailed = true;
+          done(undefined, outcome);
+          return;
+        }
+        if (outcome.siblings.some(({ value }) => value !== undefined)) found.add(key);
+        left -= 1;
+        if (left === 0) done(found, outcome);
+        else next();
+      });
   };
-  next(keys, undefined);
+  if (left === 0) done(found, undefined);
+  else next();
 }

@@ -1,25 +1,19 @@
-/** Sends the commands that a group of operations issues at one instant as one `batch`, and splits the reply. */
-import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
+/** Sends the commands that a group of operations issues at one instant together: see `Group`. */
+import type { Command } from '../../p2p/kernel/commands.ts';
 import { isKeyCommand } from '../../p2p/kernel/commands.ts';
-import type { SimMember } from './member.ts';
+import type { Request, SimMember } from './member.ts';
 import type { EventQueue } from './queue.ts';
 import type { Group } from './step.ts';
 import { demand } from './violation.ts';
 
-export interface Request {
-  readonly command: Command;
-  /** Receives `undefined` if the process ended before replying. */
-  readonly answer: (outcome: Outcome | undefined) => void;
-}
-
 /** Builds a request at the moment it is sent, so that its checkers start from the state of that moment. */
-export type Prepare = (member: SimMember) => Request;
+export type Prepare = (member: SimMember) => Request<Command>;
 
 /** Calls `send` with the member that receives a request: now, later or never. */
 export type WithMember = (send: (member: SimMember) => void) => void;
 
 export class Groups {
-  /** The number of groups that await their reply. */
+  /** The number of batches that await their reply. */
   underWay = 0;
   readonly #queue: EventQueue;
   readonly #collected = new Map<string, Prepare[]>();
@@ -28,7 +22,7 @@ export class Groups {
     this.#queue = queue;
   }
 
-  add({ name }: Group, prepare: Prepare, withMember: WithMember): void {
+  add({ kind, name }: Group, prepare: Prepare, withMember: WithMember): void {
     const collected = this.#collected.get(name);
     if (collected !== undefined) {
       collected.push(prepare);
@@ -38,16 +32,15 @@ export class Groups {
     this.#collected.set(name, all);
     this.#queue.after(0, () => {
       this.#collected.delete(name);
-      withMember((member) =>
-        this.#sendBatch(
-          member,
-          all.map((one) => one(member)),
-        ),
-      );
+      withMember((member) => {
+        const requests = all.map((one) => one(member));
+        if (kind === 'batch') this.#sendBatch(member, requests);
+        else member.executeAll(requests);
+      });
     });
   }
 
-  #sendBatch(member: SimMember, requests: readonly Request[]): void {
+  #sendBatch(member: SimMember, requests: readonly Request<Command>[]): void {
     const commands = requests.map(({ command }) => command);
     if (!commands.every(isKeyCommand)) throw new Error('a batch holds only commands for one key');
     this.underWay += 1;

@@ -5,7 +5,7 @@ import type { NodeConfig } from '../../p2p/config.ts';
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
 import { encodeLedger } from '../../p2p/handoff/pending-transfers-codec.ts';
 import { OWNERSHIP_ROW } from '../../p2p/handoff/partition-fetcher.ts';
-import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
+import type { BatchCommand, Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Core } from '../../p2p/node/core.ts';
 import { admitMember, signRecord } from '../../p2p/membership/admission.ts';
 import { DEFAULT_SETTINGS, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
@@ -15,7 +15,7 @@ import { Placement } from '../../p2p/ring/placement.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { classOf } from '../../p2p/ring/scope.ts';
 import type { BucketSettings, KeyRef, MemberRecord, Team } from '../../p2p/types.ts';
-import { decodeMessage } from '../../p2p/wire/codec.ts';
+import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { Disk } from './disk.ts';
 import { fakeSigner } from './fake-signer.ts';
@@ -25,6 +25,7 @@ import { Network } from './network.ts';
 import { QUIET } from './options.ts';
 import { EventQueue } from './queue.ts';
 import { SeededRandom } from './random.ts';
+import type { Tamper } from './tamper.ts';
 import { Trace } from './trace.ts';
 
 export const PARTITIONS = 32;
@@ -42,6 +43,7 @@ export interface LabOptions {
   readonly partitions?: number;
   /** Weights other than the default of 1. */
   readonly weights?: Readonly<Record<string, number>>;
+  readonly tampers?: Readonly<Record<string, Tamper>>;
 }
 
 type PutOptions = Pick<Extract<Command, { readonly kind: 'put' }>, 'w' | 'context'>;
@@ -53,7 +55,9 @@ export class Lab {
   readonly members = new Map<string, SimMember>();
   /** Every key that was written. */
   readonly keys = new Map<string, KeyRef>();
-  /** Called for each message as it arrives. */
+  /** Called for each frame as it arrives. */
+  onFrame: (from: string, to: string, message: Message) => void = () => undefined;
+  /** Called for each message as it arrives. A `batch` is not passed, but each message in it is. */
   onMessage: (from: string, to: string, message: Message, bytes: number) => void = () => undefined;
   readonly #random: SeededRandom;
   readonly #trace: Trace;
@@ -63,6 +67,7 @@ export class Lab {
   readonly #config: Partial<NodeConfig>;
   readonly #isFounding: boolean;
   readonly #weights: Readonly<Record<string, number>>;
+  readonly #tampers: Readonly<Record<string, Tamper>>;
 
   constructor({
     seed = 1,
@@ -72,9 +77,11 @@ export class Lab {
     config = {},
     partitions = PARTITIONS,
     weights = {},
+    tampers = {},
   }: LabOptions) {
     this.partitions = partitions;
     this.#weights = weights;
+    this.#tampers = tampers;
     this.#isFounding = isFounding;
     this.#config = config;
     this.#random = new SeededRandom(seed, 'lab');
@@ -90,7 +97,10 @@ export class Lab {
       },
       peer: (name, event) => this.member(name).feed({ kind: 'peer', event }),
       frame: (to, from, frame) => {
-        this.onMessage(from, to, decodeMessage(frame), frame.length);
+        const message = decodeMessage(frame);
+        this.onFrame(from, to, message);
+        if (message.kind !== 'batch') this.onMessage(from, to, message, frame.length);
+        else for (const one of message.messages) this.onMessage(from, to, one, encodeMessage(one).length);
         this.member(to).receive(from, frame);
       },
     });
@@ -159,7 +169,7 @@ export class Lab {
     return this.queue.nowMs - startMs;
   }
 
-  ask(name: string, command: Command): Outcome | undefined {
+  ask(name: string, command: Command | BatchCommand): Outcome | undefined {
     let answer: { readonly outcome: Outcome | undefined } | undefined;
     this.member(name).execute(command, (outcome) => {
       answer = { outcome };
@@ -226,7 +236,7 @@ export class Lab {
       random,
       disk,
       trace: this.#trace,
-      tamper: {},
+      tamper: this.#tampers[name] ?? {},
       wallOffsetMs: Date.UTC(2026, 0, 1),
       nodeInit: {
         team: this.#team,

@@ -14,6 +14,7 @@ import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import type { WritesOfActor } from '../../p2p/types.ts';
 import type { Message } from '../../p2p/wire/message.ts';
+import { isBatchable } from '../../p2p/wire/message.ts';
 import type { Disk } from './disk.ts';
 import type { DiskImage } from './disk-image.ts';
 import type { EventQueue } from './queue.ts';
@@ -49,6 +50,11 @@ export interface MemberInit {
 /** Receives `undefined` if the process ended before replying. */
 type Answer = (outcome: Outcome | undefined) => void;
 
+export interface Request<C = Command | BatchCommand> {
+  readonly command: C;
+  readonly answer: Answer;
+}
+
 /** A reply may come this long after the request's timeout, because steps run one at a time. */
 const SLACK_MS = 50;
 /** Time to archive a store and open an empty one. */
@@ -67,6 +73,8 @@ export class SimMember {
   readonly #answers = new Map<number, Answer>();
   readonly #answered = new Set<number>();
   readonly #backlog: (readonly Event[])[] = [];
+  /** The keys of all batches so far. */
+  readonly #batchKeys = { sent: 0, answered: 0 };
   #token = 0;
   #boot = 0;
   #wake = 0;
@@ -201,12 +209,12 @@ export class SimMember {
   }
 
   execute(command: Command | BatchCommand, answer: Answer): void {
-    this.#token += 1;
-    const token = this.#token;
-    this.#answers.set(token, answer);
-    const limitMs = ('timeoutMs' in command ? command.timeoutMs : undefined) ?? DEFAULT_TIMEOUT_MS;
-    this.#expect(token, limitMs, () => `${this.name} left ${command.kind} without an answer for ${limitMs} ms`);
-    this.feed({ kind: 'client', token, command });
+    this.executeAll([{ command, answer }]);
+  }
+
+  /** Handles the requests in one step, as the driver does with those of one turn. */
+  executeAll(requests: readonly Request[]): void {
+    this.feed(...requests.map((request) => this.#admit(request)));
   }
 
   receive(from: string, frame: Uint8Array): void {
@@ -255,14 +263,41 @@ export class SimMember {
     };
   }
 
-  /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */
-  #expect(token: number, limitMs: number, complaint: () => string): void {
-    this.#later(limitMs + SLACK_MS, () => {
-      if (!this.#answers.has(token)) return;
-      const { nowMs } = this.#init.queue;
-      if (this.isFrozen || nowMs - this.#thawedMs <= limitMs + SLACK_MS) this.#expect(token, limitMs, complaint);
-      else demand(false, 'replies', complaint);
+  #admit({ command, answer }: Request): Event {
+    this.#token += 1;
+    const token = this.#token;
+    if (command.kind !== 'batch') {
+      this.#answers.set(token, answer);
+      this.#expect(token, command.kind, () => timeoutOf(command));
+      return { kind: 'client', token, command };
+    }
+    const { length } = command.commands;
+    const before = this.#batchKeys.answered;
+    this.#batchKeys.sent += length;
+    this.#answers.set(token, (outcome) => {
+      this.#batchKeys.answered += length;
+      answer(outcome);
     });
+    // A key's timeout begins when the key starts, which may be after all keys of the batches that overlap with its own.
+    const rounds = (): number => Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
+    this.#expect(token, command.kind, () => rounds() * DEFAULT_TIMEOUT_MS);
+    return { kind: 'client', token, command };
+  }
+
+  /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */
+  #expect(token: number, kind: string, limit: () => number): void {
+    const sentMs = this.#init.queue.nowMs;
+    const look = (): void => {
+      if (!this.#answers.has(token)) return;
+      const waitedMs = this.#init.queue.nowMs - Math.max(sentMs, this.#thawedMs);
+      demand(
+        this.isFrozen || waitedMs < limit() + SLACK_MS - 1,
+        'replies',
+        () => `${this.name} left ${kind} without an answer for ${limit()} ms`,
+      );
+      this.#later(limit() + SLACK_MS - (this.isFrozen ? 0 : waitedMs), look);
+    };
+    this.#later(limit() + SLACK_MS, look);
   }
 
   #end(): void {
@@ -380,8 +415,15 @@ export class SimMember {
   }
 
   #tampered(message: Message): Message | undefined {
-    return this.#init.tamper.message === undefined ? message : this.#init.tamper.message(message);
+    const change = this.#init.tamper.message;
+    if (change === undefined) return message;
+    if (message.kind !== 'batch') return change(message);
+    return { ...message, messages: message.messages.flatMap((one) => change(one) ?? []).filter(isBatchable) };
   }
+}
+
+function timeoutOf(command: Command): number {
+  return ('timeoutMs' in command ? command.timeoutMs : undefined) ?? DEFAULT_TIMEOUT_MS;
 }
 
 const FAILURES: Readonly<Record<StoreFailure, string>> = {

@@ -1,4 +1,5 @@
 /** Options of one run, as plain data. A run is fully determined by its options and its plan. */
+import { DEFAULT_CONFIG } from '../../p2p/config.ts';
 import type { BucketSettings } from '../../p2p/types.ts';
 import type { FaultKind } from './fault-kinds.ts';
 
@@ -32,10 +33,16 @@ export interface SimOptions {
   readonly reapQuietMs: number;
   /** Limit on the size of the hints on each disk. */
   readonly hintBytesMax: number;
+  readonly batchKeysAtOnce: number;
+  readonly batchKeysMax: number;
   /** A link, written `from to`, that loses all frames in that direction throughout the progress phase. */
   readonly lastingCut: string | undefined;
   /** Members that emulate the first release, which has no auto-merge. */
   readonly released: readonly string[];
+  /** Members that emulate a release without `batch` messages. */
+  readonly older: readonly string[];
+  /** Members that emulate that release at every second start. */
+  readonly downgraded: readonly string[];
   /** Member weights other than the default of 1. */
   readonly weights: Readonly<Record<string, number>>;
   /** The zone of each member that has one. */
@@ -61,6 +68,8 @@ export interface Batches {
   readonly count: number;
   /** The number of keys that only batches use. */
   readonly moreKeys: number;
+  /** Share of groups that are sent as single requests in one turn. */
+  readonly turnShare: number;
 }
 
 /** The options from which the plan is generated. */
@@ -125,8 +134,12 @@ export const QUIET: SimOptions = {
   reapDayMs: 86_400_000,
   reapQuietMs: 3_000,
   hintBytesMax: 1_073_741_824,
+  batchKeysAtOnce: DEFAULT_CONFIG.batchKeysAtOnce,
+  batchKeysMax: DEFAULT_CONFIG.batchKeysMax,
   lastingCut: undefined,
   released: [],
+  older: [],
+  downgraded: [],
   weights: {},
   zones: {},
 };

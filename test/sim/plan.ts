@@ -3,7 +3,7 @@
  * can be shrunk (`shrink.ts`) and printed.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
-import { drawGroups } from './batch-draws.ts';
+import { drawDowngrades, drawGroups } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -32,6 +32,7 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawEdits(swarm, names),
     ...drawRingChanges(swarm, names),
     ...drawLostWriter(swarm, names),
+    ...drawDowngrades(swarm),
     ...drawGroups(swarm, names, (random, client, value) =>
       drawOperation(swarm, random, { atMs: 0, names, client, value, hasId: random.chance(swarm.idShare) }),
     ),
@@ -156,7 +157,7 @@ function drawJoinerCrashes({ seed, crashesJoiners }: Swarm, joins: readonly Chur
 
 function drawExports(swarm: Swarm, names: readonly string[]): readonly Operation[] {
   const random = new SeededRandom(swarm.seed, 'times of exports');
-  return Array.from({ length: swarm.exports }, () => ({
+  return Array.from({ length: swarm.exports }, (_, index) => ({
     type: 'operation',
     atMs: random.between(500, swarm.safetyMs),
     verb: 'export',
@@ -173,6 +174,7 @@ function drawExports(swarm: Swarm, names: readonly string[]): readonly Operation
     retries: 0,
     hasId: true,
     settings: undefined,
+    ...(swarm.batches !== undefined && { group: { kind: 'batch', name: `e${index + 1}` } }),
   }));
 }
 

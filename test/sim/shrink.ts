@@ -30,6 +30,10 @@ const NOISE: readonly (keyof SimOptions)[] = [
   'sharedMachine',
   'joiners',
   'lastingCut',
+  'batchKeysAtOnce',
+  'batchKeysMax',
+  'older',
+  'downgraded',
   'weights',
   'zones',
 ];

@@ -24,6 +24,7 @@ import { asReleased, releasedTamper } from './first-release.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { SimMember } from './member.ts';
 import { cloneOf, identityOf, Network } from './network.ts';
+import { olderTamper } from './older-release.ts';
 import type { SimOptions } from './options.ts';
 import { NAMES } from './options.ts';
 import { EventQueue } from './queue.ts';
@@ -311,7 +312,7 @@ export class Simulator {
       random,
       disk,
       trace: this.trace,
-      tamper: isReleased ? releasedTamper(this.#tamper) : this.#tamper,
+      tamper: this.#tamperOf(name),
       wallOffsetMs: START_OF_TIME_MS + random.between(-options.clockSkewMs, options.clockSkewMs),
       nodeInit: {
         team: this.team,
@@ -321,6 +322,8 @@ export class Simulator {
           dotLease: options.dotLease,
           exchangeIntervalMs: options.exchangeIntervalMs,
           hintBytesMax: options.hintBytesMax,
+          batchKeysAtOnce: options.batchKeysAtOnce,
+          batchKeysMax: options.batchKeysMax,
           requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
           ...SCRUB,
           ...reapingOf(options),
@@ -349,6 +352,18 @@ export class Simulator {
       notice: (notice) => this.#watch.notice(process, notice),
       started: () => this.#watch.started(process),
       stepped: (effects) => this.#watch.stepped(process, effects),
+    });
+  }
+
+  /** Adds the emulation of the member's release to the test's own changes. */
+  #tamperOf(name: string): Tamper {
+    const { released, older, downgraded } = this.options;
+    const isOlder = released.includes(name) || older.includes(name);
+    if (!isOlder && !downgraded.includes(name)) return this.#tamper;
+    return olderTamper(released.includes(name) ? releasedTamper(this.#tamper) : this.#tamper, {
+      name,
+      isOlderAt: (start) => isOlder || start % 2 === 0,
+      mayBeMistaken: () => this.hadClones,
     });
   }
 

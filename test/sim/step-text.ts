@@ -15,7 +15,7 @@ import type { SimBucket, SimOptions } from './options.ts';
 import { QUIET } from './options.ts';
 import type { ChurnKind, Operation, Plan, Step, Verb } from './step.ts';
 import { FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
-import { CHURN_KINDS } from './step.ts';
+import { CHURN_KINDS, GROUP_KINDS } from './step.ts';
 
 /** A line split into plain words and `name=value` pairs. */
 export interface Words {
@@ -67,6 +67,8 @@ const NUMBERS = {
   'reap-day': 'reapDayMs',
   'reap-quiet': 'reapQuietMs',
   'hint-room': 'hintBytesMax',
+  'keys-at-once': 'batchKeysAtOnce',
+  'keys-max': 'batchKeysMax',
 } as const;
 
 export function wordsOf(line: string): Words {
@@ -154,6 +156,8 @@ export function parseTeam(words: Words): SimOptions {
     sharedMachine: plain.includes('shared-machine'),
     lastingCut: named.get('cut')?.replace('>', ' '),
     released: named.get('released')?.split(',') ?? [],
+    older: named.get('older')?.split(',') ?? [],
+    downgraded: named.get('downgraded')?.split(',') ?? [],
     weights: Object.fromEntries(pairsOf(named.get('weights')).map(([name, weight]) => [name, Number(weight)])),
     zones: Object.fromEntries(pairsOf(named.get('zones'))),
     buckets: [parseBucket({ plain: ['bucket', DEFAULT_BUCKET, ...plain], named })],
@@ -167,6 +171,8 @@ function teamText(options: SimOptions): string {
   );
   const lists = [
     ['released', options.released],
+    ['older', options.older],
+    ['downgraded', options.downgraded],
     ['weights', textsOf(options.weights)],
     ['zones', textsOf(options.zones)],
   ].map(([word, list = []]) => (list.length === 0 ? '' : `${word}=${list}`));
@@ -235,7 +241,7 @@ function parseOperation(atMs: number, words: Words): Operation {
   const hasKey = !['list', 'conflicts', 'buckets', 'set-bucket', 'export'].includes(verb ?? '');
   const w = isSetting ? undefined : quorumOf(named.get('w'));
   const r = isSetting ? undefined : quorumOf(named.get('r'));
-  const batch = named.get('batch');
+  const kind = GROUP_KINDS.find((one) => named.has(one));
   return {
     type: 'operation',
     atMs,
@@ -253,7 +259,7 @@ function parseOperation(atMs: number, words: Words): Operation {
     hasId: !plain.includes('no-id'),
     sloppy: isSetting || !(plain.includes('strict') || plain.includes('sloppy')) ? undefined : plain.includes('sloppy'),
     settings: isSetting ? parseSettings(words) : undefined,
-    ...(batch !== undefined && { group: { kind: 'batch', name: batch } }),
+    ...(kind !== undefined && { group: { kind, name: named.get(kind) ?? '' } }),
   };
 }
 

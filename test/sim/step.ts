@@ -30,9 +30,14 @@ export type Verb =
   | 'import'
   | 'history';
 
-/** Operations of one group that issue a command at the same instant share a `batch` command. */
+export const GROUP_KINDS = ['batch', 'turn'] as const;
+
+/**
+ * The commands that a group's operations issue at one instant are sent together: as one `batch` command, or as single
+ * requests that arrive in the same `turn` of the event loop.
+ */
 export interface Group {
-  readonly kind: 'batch';
+  readonly kind: (typeof GROUP_KINDS)[number];
   readonly name: string;
 }
 

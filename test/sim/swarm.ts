@@ -106,7 +106,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     lastingCut,
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
-    batches: drawBatches(seed, more.batches),
+    ...drawBatches(seed, members, more.batches),
     released: papers?.released ?? [],
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),
     histories: more.exports === false ? 0 : drawHistories(new SeededRandom(seed, 'histories')),

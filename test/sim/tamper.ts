@@ -9,6 +9,7 @@ export type PutCommand = Extract<Command, { readonly kind: 'put' }>;
 
 export interface Tamper {
   readonly disk?: DiskFlaws;
+  /** Alters a received message. A `batch` is not passed, but each message in it is. */
   readonly message?: (message: Message) => Message | undefined;
   readonly effects?: (effects: readonly Effect[]) => readonly Effect[];
   readonly event?: (event: Event) => Event | undefined;

@@ -100,6 +100,7 @@ function commandText(command: Command | BatchCommand): string {
 }
 
 function messageText(message: Message): string {
+  if (message.kind === 'batch') return `batch [${message.messages.map(messageText).join('; ')}]`;
   const parts: string[] = [message.kind];
   if ('id' in message) parts.push(`#${message.id % 10_000}`);
   if ('key' in message) parts.push(message.key);

@@ -8,6 +8,7 @@ import { countsLostStores } from '../../../p2p/quorum/absent-owners.ts';
 import { isOneEnough, overlapSize } from '../../../p2p/quorum/quorum-size.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { Faults } from '../faults.ts';
+import { QUIET } from '../options.ts';
 import type { Simulator } from '../simulator.ts';
 import type { Operation } from '../step.ts';
 import { demand } from '../violation.ts';
@@ -38,12 +39,15 @@ export class Progress {
   }
 
   /** Starts watching a request, and returns a callback that checks the outcome. */
-  begin({ timeoutMs }: Operation): (outcome: Outcome | undefined) => void {
+  begin({ timeoutMs, group }: Operation): (outcome: Outcome | undefined) => void {
     if (!this.#isCalm() || (timeoutMs ?? ENOUGH_MS) < ENOUGH_MS) return () => undefined;
     const { changes } = this.#faults;
     const { lateFrames } = this.#sim.network;
     return (outcome) => {
       if (this.#faults.changes !== changes || this.#sim.network.lateFrames !== lateFrames) return;
+      // A low limit on the keys of batches may refuse a batch that overlaps with another.
+      const isLimited = group?.kind === 'batch' && this.#sim.options.batchKeysMax < QUIET.batchKeysMax;
+      if (isLimited && outcome?.kind === 'overloaded') return;
       this.demanded += 1;
       demand(hasWorked(outcome), 'I7', () => `with everybody well, a request came to ${describe(outcome)}`);
       const isPartial = outcome !== undefined && 'partial' in outcome && outcome.partial.length > 0;

@@ -1,0 +1,35 @@
+/** Emulates a member of a release that predates batches: it sends single messages, and drops the kinds it does not know. */
+import type { Tamper } from './tamper.ts';
+import { demand } from './violation.ts';
+
+export interface OlderRelease {
+  readonly name: string;
+  /** True if the member runs the older release at this start. Starts count from 1. */
+  readonly isOlderAt: (start: number) => boolean;
+  /** True if a clone may have answered for this member. */
+  readonly mayBeMistaken: () => boolean;
+}
+
+export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: OlderRelease): Tamper {
+  let starts = 0;
+  return {
+    ...tamper,
+    node: (node) => {
+      starts += 1;
+      tamper.node?.(node);
+      if (isOlderAt(starts)) node.core.batchPeers.accepts = () => false;
+    },
+    event: (event) => {
+      if (event.kind === 'message' && isOlderAt(starts)) {
+        const { from, message } = event;
+        demand(
+          message.kind !== 'batch' || mayBeMistaken(),
+          'I7',
+          () => `${from} sends a batch to ${name}, whose release drops it`,
+        );
+        if (message.kind === 'batch' || message.kind === 'accepts-batches') return undefined;
+      }
+      return tamper.event === undefined ? event : tamper.event(event);
+    },
+  };
+}
