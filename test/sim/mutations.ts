@@ -332,3 +332,23 @@ export function denies(effect: Effect): Effect {
     },
   };
 }
+
+/** Defect: the outcomes of a batch's reads are not in the order of its commands. */
+export function swapsReads(effect: Effect): Effect {
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'batch') return effect;
+  const reads = effect.outcome.outcomes.filter(({ kind }) => kind === 'read');
+  const outcomes = effect.outcome.outcomes.map((one) => (one.kind === 'read' ? (reads.pop() ?? one) : one));
+  return { ...effect, outcome: { kind: 'batch', outcomes } };
+}
+
+/** Defect: a commit that several keys share stores only the first, and succeeds for all. */
+export function commitsFirstKey(effect: Effect): Effect {
+  if (effect.kind !== 'commit') return effect;
+  const first = effect.batch.find(({ kind }) => kind === 'object');
+  return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
+}
+
+/** Defect: a peer that once accepted batches is assumed to accept them on every later connection. */
+export function remembersReleases({ core }: Node): void {
+  core.batchPeers.forget = () => undefined;
+}
