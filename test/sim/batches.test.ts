@@ -133,7 +133,10 @@ for (const [title, olderFrom] of [
   ['a member that restarts as an older release', 2],
 ] as const) {
   test(`SC-170 ${title} gets single messages and loses nothing`, () => {
-    const cleo = olderTamper({}, { name: 'cleo', isOlderAt: (start) => start >= olderFrom, mayBeMistaken: () => false });
+    const cleo = olderTamper(
+      {},
+      { name: 'cleo', isOlderAt: (start) => start >= olderFrom, mayBeMistaken: () => false },
+    );
     const lab = team({ tampers: { cleo } });
     if (olderFrom === 2) {
       assert.ok(lab.core('ada').batchPeers.accepts('cleo'));

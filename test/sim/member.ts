@@ -279,7 +279,8 @@ export class SimMember {
       answer(outcome);
     });
     // A key's timeout begins when the key starts, which may be after all keys of the batches that overlap with its own.
-    const rounds = (): number => Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
+    const rounds = (): number =>
+      Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
     this.#expect(token, command.kind, () => rounds() * DEFAULT_TIMEOUT_MS);
     return { kind: 'client', token, command };
   }

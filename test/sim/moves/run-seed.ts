@@ -22,7 +22,14 @@ const WITHOUT = ['wipe', 'clone', 'backup', 'flip', 'lost-block'] as const;
 const START_MS = 2_000;
 
 export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<MoveRun> {
-  const drawn = drawSwarm(seed, { without: WITHOUT, joins: false, papers: false, devices: false, folders: false, batches: false });
+  const drawn = drawSwarm(seed, {
+    without: WITHOUT,
+    joins: false,
+    papers: false,
+    devices: false,
+    folders: false,
+    batches: false,
+  });
   const random = new SeededRandom(seed, 'moves');
   // Most conflicts need members that are apart, so every run has partitions.
   const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };

@@ -25,7 +25,14 @@ const QUIET_MS = 25_000;
 const REST_WITHIN_MS = 23 * 60_000;
 
 export async function runStock(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<StockRun> {
-  const drawn = drawSwarm(seed, { without: WITHOUT, joins: false, papers: false, devices: false, folders: false, batches: false });
+  const drawn = drawSwarm(seed, {
+    without: WITHOUT,
+    joins: false,
+    papers: false,
+    devices: false,
+    folders: false,
+    batches: false,
+  });
   const random = new SeededRandom(seed, 'stock');
   const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };
   const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, reapDayMs: QUIET.reapDayMs };
