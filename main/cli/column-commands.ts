@@ -1,9 +1,7 @@
 /** The commands that list and replace a bucket's columns and views. */
-import { buffer } from 'node:stream/consumers';
 import type { ColumnSpec, SavedView, TableSchema } from '../contract/index.ts';
-import { toUtf8 } from '../formats/utf8-body.ts';
-import { CliError, type ExitCode } from './exit-codes.ts';
-import { openFile } from './files.ts';
+import type { ExitCode } from './exit-codes.ts';
+import { readJson } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
 import { showName, table } from './table.ts';
@@ -39,17 +37,6 @@ async function request<List extends keyof TableSchema>(call: Invocation, list: L
     body: JSON.stringify(Array.isArray(given) ? { [list]: given } : given),
   };
   return (await call.client.json({ path, ...put })) as Pick<TableSchema, List>;
-}
-
-/** Also reads UTF-16, which a redirection in Windows PowerShell writes. */
-async function readJson(file: string): Promise<unknown> {
-  const bytes = await buffer(toUtf8(file === '-' ? process.stdin : await openFile(file), undefined));
-  try {
-    return JSON.parse(new TextDecoder().decode(bytes));
-  } catch (error) {
-    const cause = error instanceof Error ? error.message : '';
-    throw new CliError(1, `${file === '-' ? 'the standard input' : file} is not JSON: ${cause}`);
-  }
 }
 
 function settings(properties: object): string {

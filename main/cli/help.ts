@@ -32,6 +32,14 @@ Nothing is overwritten that was not seen: without --context, a value goes beside
 Each put prints the context for the next one; "ringleaf resolve" replaces all values.`,
   },
   patch: { words: 'BUCKET KEY', does: 'change fields of a record', options: ['set', 'unset', 'add', ...WRITING] },
+  batch: {
+    words: 'BUCKET [FILE|-]',
+    does: 'write, delete and read up to 1,000 keys in one request',
+    options: ['file', 'w', 'fallback', ...READING],
+    more: `The file, or standard input, has JSON:
+  {"puts": [{"key": "a.txt", "value": "one"}], "deletes": [{"key": "b.txt", "context": "…"}], "gets": ["c.txt"]}
+Each key succeeds or fails on its own. --json prints the values in full.`,
+  },
   movements: { words: 'BUCKET KEY', does: 'list who added to or took from the numbers of a record' },
   columns: {
     words: 'BUCKET [FILE|-]',

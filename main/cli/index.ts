@@ -24,6 +24,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   get: async () => (await keys()).get,
   put: async () => (await keys()).put,
   patch: async () => (await keys()).patch,
+  batch: async () => (await import('./batch-command.ts')).batch,
   movements: async () => (await keys()).movements,
   columns: async () => (await declaring()).columns,
   views: async () => (await declaring()).views,

@@ -408,11 +408,11 @@ function keyPath(call: Invocation): string {
   return at('buckets', call.word(0, 'BUCKET'), 'keys', call.word(1, 'KEY'));
 }
 
-function readQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
+export function readQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
   return { r: call.option('r'), sloppy: call.option('sloppy'), timeoutMs: call.option('timeout-ms') };
 }
 
-function writeQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
+export function writeQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
   return {
     w: call.option('w'),
     fallback: call.fallback ? 'true' : undefined,

@@ -1,4 +1,5 @@
 /** Records, their lists and their buckets. */
+import type { ApiErrorBody } from './error-code.ts';
 import type { Summary } from './summary.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
 
@@ -15,6 +16,8 @@ export interface RecordCalls {
       },
   ) => WriteResult;
   delete: (params: KeyName & WriteOptions & { readonly context: string }) => WriteResult;
+  /** Writes, deletes and then reads up to 1,000 keys. Not atomic: each key has the result of a single request. */
+  batch: (params: BatchParams) => BatchResult;
   /** Lists keys in the order of their bytes. A page may be short or empty and still have `next`. */
   keys: (params: {
     readonly bucket: string;
@@ -214,6 +217,59 @@ export interface WriteResult {
    * 202.
    */
   readonly hereOnly: boolean;
+}
+
+export interface BatchParams extends Omit<WriteOptions, 'writeId'>, Pick<ReadOptions, 'r'> {
+  readonly bucket: string;
+  readonly puts?: readonly BatchPut[];
+  readonly deletes?: readonly BatchDelete[];
+  /** Read after the writes have ended. */
+  readonly gets?: readonly string[];
+}
+
+export interface BatchPut {
+  readonly key: string;
+  readonly value: string;
+  /** Defaults to `utf8`. */
+  readonly encoding?: Encoding;
+  /** Defaults to the type of the key's extension, or to `application/octet-stream`. */
+  readonly contentType?: string;
+  readonly context?: string;
+  readonly writeId?: string;
+}
+
+export interface BatchDelete {
+  readonly key: string;
+  /** Without a context, the key fails with `CONTEXT_REQUIRED`. */
+  readonly context?: string;
+  readonly writeId?: string;
+}
+
+/** Each list is in the order of the request. An item has failed if it has a `code`. */
+export interface BatchResult {
+  readonly puts: readonly (BatchWritten | BatchFailure)[];
+  readonly deletes: readonly (BatchWritten | BatchFailure)[];
+  readonly gets: readonly (BatchRead | BatchFailure)[];
+}
+
+export interface BatchWritten extends Omit<WriteResult, 'hereOnly'> {
+  /** As it was given, without normalization. */
+  readonly key: string;
+  /** 202 stands for `hereOnly`. */
+  readonly status: 200 | 202;
+}
+
+export interface BatchRead extends ReadResult {
+  readonly key: string;
+  /** 300 if there are several siblings. */
+  readonly status: 200 | 300;
+}
+
+/** Includes a get of a missing or deleted key, as `NOT_FOUND`. */
+export interface BatchFailure extends ApiErrorBody {
+  readonly key: string;
+  /** The HTTP status of the error. */
+  readonly status: number;
 }
 
 export interface KeyRow {

@@ -36,9 +36,9 @@ export function checkWriteId(text: string, name = 'Idempotency-Key'): string {
   return checkParams(writeId, text, name);
 }
 
-/** Validates a causal context from a header. @throws ApiError `BAD_REQUEST`. */
-export function checkContext(text: string): string {
-  return checkParams(context, text, 'X-Causal-Context');
+/** Validates a causal context from a header or a batch. @throws ApiError `BAD_REQUEST`. */
+export function checkContext(text: string, name = 'X-Causal-Context'): string {
+  return checkParams(context, text, name);
 }
 
 /** The field may be absent, but not `undefined`. */

@@ -9,7 +9,7 @@ import type { Version } from '../shared/merge/versions.ts';
 import { t } from '../shared/messages/errors.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+const PADDED_GROUP = /^[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=$/;
 const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
 
 export const DEFAULT_CONTENT_TYPE = 'application/octet-stream';
@@ -33,9 +33,11 @@ export function mergeVersionOf({ dot, value, contentType }: ReadSibling): Versio
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export function decodeValue(value: string, encoding: Encoding): Uint8Array {
+export function decodeValue(value: string, encoding: Encoding, bytesMax = VALUE_BYTES_MAX): Uint8Array {
+  const charsMax = encoding === 'utf8' ? bytesMax : Math.ceil(bytesMax / 3) * 4;
+  if (value.length > charsMax) throw tooLarge('value', bytesMax);
   const bytes = encoding === 'utf8' ? fromText(value) : fromBase64(value);
-  if (bytes.length > VALUE_BYTES_MAX) throw tooLarge();
+  if (bytes.length > bytesMax) throw tooLarge('value', bytesMax);
   return bytes;
 }
 
@@ -50,13 +52,18 @@ export function tooLarge(kind = 'value', bytesMax = VALUE_BYTES_MAX): ApiError {
 }
 
 function fromText(value: string): Uint8Array {
-  if (value.length > VALUE_BYTES_MAX) throw tooLarge();
   if (!isWellFormed(value)) throw new ApiError('BAD_REQUEST', t.phrase('malformedValue'));
   return Buffer.from(value, 'utf8');
 }
 
+/** Node skips invalid characters. Encoding the result again detects them faster than a regular expression does. */
 function fromBase64(value: string): Uint8Array {
-  if (value.length > Math.ceil(VALUE_BYTES_MAX / 3) * 4) throw tooLarge();
-  if (!BASE64.test(value)) throw new ApiError('BAD_REQUEST', 'The value is not base64.');
-  return Buffer.from(value, 'base64');
+  const bytes = Buffer.from(value, 'base64');
+  const again = bytes.toString('base64');
+  // The unused bits of the last group may have any value.
+  const isValid =
+    again === value ||
+    (again.length === value.length && again.slice(0, -4) === value.slice(0, -4) && PADDED_GROUP.test(value.slice(-4)));
+  if (!isValid) throw new ApiError('BAD_REQUEST', 'The value is not base64.');
+  return bytes;
 }

@@ -5,7 +5,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { BucketInfo, Api, Params, PatchResult } from '../contract/index.ts';
 import type { CountsHost } from '../counts/calls.ts';
 import { toAddition } from '../counts/counts.ts';
-import { execute, toConflictPage, toKeyPage, toWriteResult } from '../engine/outcomes.ts';
+import { execute, toConflictPage, toKeyPage } from '../engine/outcomes.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -33,12 +33,14 @@ import { decodeValue } from '../formats/values.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
 import type { AutoMerge } from './auto-merge.ts';
+import { batchParams, checkBatchSize } from './batch-params.ts';
+import { runBatch, withoutDiskPaths } from './batch.ts';
 import { readCopies } from './copies.ts';
+import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
 import { keepFolder, madeFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
-import { withFallback } from '../engine/offline-fallback.ts';
 import { inKeyOrder } from '../engine/key-order.ts';
 import { patch } from './patch.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
@@ -79,10 +81,7 @@ export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' |
   return {
     get: async (params) => withMoves(engine, params, await readCounted(engine, params)),
     put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
-    delete: (params) =>
-      withFallback(params, async (options) =>
-        toWriteResult(await execute(engine, { kind: 'put', ...options, value: undefined, contentType: '' }, 'written')),
-      ),
+    delete: (params) => deleteKey(engine, params),
     history: (params) => readHistory(engine, params),
   };
 }
@@ -127,6 +126,8 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
   },
+  // See api/http/routes/batch.ts for the route.
+  batch: { precheck: checkBatchSize, params: batchParams, phone: withoutDiskPaths, handle: runBatch },
 
   keys: {
     params: v.strictObject({ ...listing, deleted: flag, here: flag }),
@@ -316,7 +317,7 @@ async function patchAndAdd(host: RecordsHost, { add = [], ...params }: Params<'p
 
 function requireContext(params: unknown): void {
   if (typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined) return;
-  throw new ApiError('CONTEXT_REQUIRED', 'A delete needs the context of a read: it deletes exactly what was seen.');
+  throw contextRequired();
 }
 
 interface KeyRange {

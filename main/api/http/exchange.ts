@@ -123,14 +123,21 @@ function brokenOff(): ApiError {
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function readJson(request: IncomingMessage, bytesMax: number): Promise<unknown> {
-  const body = await readBody(request, bytesMax);
+export async function readJson(request: IncomingMessage, bytesMax: number, what?: string): Promise<unknown> {
+  const body = await readBody(request, bytesMax, what);
   if (body.length === 0) return {};
   try {
     return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(body));
   } catch {
     throw new ApiError('BAD_REQUEST', 'The body is not JSON.');
   }
+}
+
+/** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
+export async function readJsonObject(request: IncomingMessage, bytesMax: number, what?: string): Promise<object> {
+  const body = await readJson(request, bytesMax, what);
+  if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
+  throw new ApiError('BAD_REQUEST', 'The body is a JSON object.');
 }
 
 export function sendJson(response: ServerResponse, status: number, body: unknown): void {

@@ -1,10 +1,8 @@
 /** The JSON routes that the calls declare in their `http` field. */
-import type { IncomingMessage } from 'node:http';
-import { ApiError } from '../../../contract/api-error.ts';
 import type { CallName } from '../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { readJson, sendJson } from '../exchange.ts';
+import { readJsonObject, sendJson } from '../exchange.ts';
 import { json } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -36,16 +34,9 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       },
     },
     async handle({ request, query, response }, pathParams) {
-      const params = hasBody ? await readJsonObject(request) : pick(query, queryTypes ?? {});
+      const params = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : pick(query, queryTypes ?? {});
       const result = await dispatch.call(name, { ...params, ...pathParams });
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };
-}
-
-/** @throws ApiError `BAD_REQUEST`. */
-async function readJsonObject(request: IncomingMessage): Promise<object> {
-  const body = await readJson(request, JSON_BYTES_MAX);
-  if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
-  throw new ApiError('BAD_REQUEST', 'The body is a JSON object.');
 }

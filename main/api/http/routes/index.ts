@@ -3,6 +3,7 @@ import type { Dispatch } from '../../dispatch.ts';
 import { linkRoute } from '../download-links.ts';
 import type { Route } from '../router.ts';
 import type { Watchers } from '../watch.ts';
+import { batchRoute } from './batch.ts';
 import { callRoutes } from './calls.ts';
 import { keyRoutes } from './keys.ts';
 import { memberRoutes, type MemberBackend } from './member.ts';
@@ -12,6 +13,7 @@ import { transferRoutes } from './transfer.ts';
 export function allRoutes(dispatch: Dispatch, backend: MemberBackend, watchers: Watchers): readonly Route[] {
   const routes: readonly Route[] = [
     ...keyRoutes(dispatch),
+    batchRoute(dispatch),
     ...callRoutes(dispatch),
     ...transferRoutes(dispatch, watchers),
     ...sheetRoutes(dispatch),

@@ -18,6 +18,7 @@ import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 import { toContentType } from '../../../formats/values.ts';
 import { readText } from '../../../formats/charset.ts';
+import { missingKey, noSuchKey } from '../../../records/missing-key.ts';
 import { parseSource, type SourceNode } from '../../../shared/merge/json-source.ts';
 
 const KEY = '/v1/buckets/:bucket/keys/:key';
@@ -200,7 +201,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       },
       async handle({ query, response }, args) {
         const result = await dispatch.call('history', { ...args, ...pick(query, HISTORY_QUERY) });
-        if (result.context === '' && result.versions.length === 0) throw notFound(response, result);
+        if (result.context === '' && result.versions.length === 0) throw notFound(response, noSuchKey(result));
         sendJson(response, 200, result);
       },
     },
@@ -278,26 +279,17 @@ function sendPlain(
   return true;
 }
 
-/** @param facts For a deleted key, the context needed to write it again. */
-function notFound(
-  response: ServerResponse,
-  { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>,
-  facts: Pick<ApiErrorBody, 'context' | 'movedTo'> = {},
-): ApiError {
-  if (maybeStale === true) markStale(response, { away });
-  const message =
-    maybeStale === true ? 'There is no such key on the devices that can be reached.' : 'There is no such key.';
-  return new ApiError('NOT_FOUND', message, { ...facts, ...(maybeStale && { maybeStale }), ...(away && { away }) });
+function notFound(response: ServerResponse, { code, message, phrase, ...facts }: ApiErrorBody): ApiError {
+  if (facts.maybeStale === true) markStale(response, facts);
+  return new ApiError(code, phrase ?? message, facts);
 }
 
 async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileTransfers): Promise<void> {
   const { request, response } = exchange;
   if (result.context !== '') response.setHeader('X-Causal-Context', result.context);
   const [first, ...others] = result.siblings;
-  if (first === undefined || result.siblings.every(({ deleted }) => deleted)) {
-    const { context, movedTo } = result;
-    throw notFound(response, result, first === undefined ? {} : { context, ...(movedTo && { movedTo }) });
-  }
+  const missing = missingKey(result);
+  if (missing !== undefined || first === undefined) throw notFound(response, missing ?? noSuchKey(result));
   response.setHeader('Vary', 'Accept');
   if (result.maybeStale === true) markStale(response, result);
   if (others.length > 0) sendJson(response, 300, result);
