@@ -1,5 +1,5 @@
 /**
- * A three-member etcd cluster on loopback, with peer TLS and fsync. Includes a minimal gRPC client for the two calls
+ * A three-member etcd cluster on loopback, with peer TLS and fsync. Includes a minimal gRPC client for the three calls
  * that the benchmark needs (api/etcdserverpb/rpc.proto).
  */
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -13,6 +13,10 @@ const MEMBERS = 3;
 /** Protobuf tags of the `PutRequest` and `RangeRequest` fields: field number and wire type 2 (length-delimited). */
 const KEY = 0x0a;
 const VALUE = 0x12;
+/** The tags of `TxnRequest.success`, and of the two kinds of `RequestOp`. */
+const SUCCESS = 0x12;
+const RANGE = 0x0a;
+const PUT = 0x12;
 const GRPC_PREFIX_BYTES = 5;
 const SEVEN_BITS = 0x7f;
 
@@ -62,11 +66,20 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
       return false;
     }
   });
+  const transact = (index: number, kind: number, requests: readonly Buffer[]): Promise<number> =>
+    call(session(index), 'Txn', Buffer.concat(requests.map((request) => message(SUCCESS, message(kind, request)))));
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),
     put: async (index, key, value) =>
       void (await call(session(index), 'Put', Buffer.concat([message(KEY, key), message(VALUE, value)]))),
     get: async (index, key) => await call(session(index), 'Range', message(KEY, key)),
+    batches: {
+      async put(index, keys, value) {
+        const stored = message(VALUE, value);
+        await transact(index, PUT, keys.map((key) => Buffer.concat([message(KEY, key), stored])));
+      },
+      get: (index, keys) => transact(index, RANGE, keys.map((key) => message(KEY, key))),
+    },
     async stop() {
       for (const one of sessions) one.destroy();
       await Promise.all(children.map(stopped));
@@ -113,7 +126,7 @@ function missing(): never {
  * @returns the response size in bytes.
  * @throws if the gRPC status is not 0.
  */
-function call(session: ClientHttp2Session, method: 'Put' | 'Range', body: Buffer): Promise<number> {
+function call(session: ClientHttp2Session, method: 'Put' | 'Range' | 'Txn', body: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
     const stream = session.request({
       ':method': 'POST',
@@ -137,7 +150,7 @@ function call(session: ClientHttp2Session, method: 'Put' | 'Range', body: Buffer
 }
 
 function message(field: number, value: string | Uint8Array): Buffer {
-  const bytes = Buffer.from(value);
+  const bytes = typeof value === 'string' ? Buffer.from(value) : value;
   const length: number[] = [];
   for (let rest = bytes.length; length.length === 0 || rest > 0; rest >>>= 7)
     length.push((rest & SEVEN_BITS) | (rest > SEVEN_BITS ? SEVEN_BITS + 1 : 0));

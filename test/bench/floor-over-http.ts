@@ -33,7 +33,7 @@ export async function startFloor(dir: string): Promise<PeerSystem> {
       'latin1',
     );
     const answer = await doors[index % MEMBERS]?.call(Buffer.concat([head, body]));
-    return answer?.bodyBytes ?? 0;
+    return answer?.body.length ?? 0;
   };
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),

@@ -7,7 +7,7 @@ import { connect, type Socket } from 'node:net';
 interface Call {
   readonly request: Buffer;
   /** @param status `undefined` if the connection closed before a response began. */
-  readonly answered: (status: number | undefined, bodyBytes: number) => void;
+  readonly answered: (status: number | undefined, body: Buffer) => void;
 }
 
 const STATUS_AT = 'HTTP/1.1 '.length;
@@ -24,17 +24,16 @@ export class KeptConnections {
     this.#port = port;
   }
 
-  /** @returns the response's status and body size. */
-  call(request: Buffer): Promise<{ readonly status: number; readonly bodyBytes: number }> {
+  call(request: Buffer): Promise<{ readonly status: number; readonly body: Buffer }> {
     const kept = this.#idle.pop();
     const connection = kept ?? this.#open();
     return new Promise((resolve, reject) => {
       connection.send({
         request,
-        answered: (status, bodyBytes) => {
+        answered: (status, body) => {
           if (status !== undefined) {
             this.#idle.push(connection);
-            resolve({ status, bodyBytes });
+            resolve({ status, body });
           } else if (kept === undefined) reject(new Error('a member closed the connection without an answer'));
           // The server closed the idle connection just as the request was sent, so retry.
           else this.call(request).then(resolve, reject);
@@ -64,7 +63,7 @@ class Connection {
   /** The bytes of an incomplete response header. */
   #head: Buffer | undefined;
   #status = 0;
-  #bodyBytes = 0;
+  #chunks: Buffer[] = [];
   #missingBytes = 0;
 
   constructor(socket: Socket, closed: () => void) {
@@ -89,8 +88,10 @@ class Connection {
   }
 
   #take(chunk: Buffer): void {
-    if (this.#missingBytes > 0) this.#missingBytes -= chunk.length;
-    else if (!this.#begin(this.#head === undefined ? chunk : Buffer.concat([this.#head, chunk]))) return;
+    if (this.#missingBytes > 0) {
+      this.#missingBytes -= chunk.length;
+      this.#chunks.push(chunk);
+    } else if (!this.#begin(this.#head === undefined ? chunk : Buffer.concat([this.#head, chunk]))) return;
     if (this.#missingBytes === 0) this.#end(this.#status);
   }
 
@@ -101,15 +102,18 @@ class Connection {
     if (headBytes < 0) return false;
     const head = bytes.toString('latin1', 0, headBytes);
     this.#status = Number(head.slice(STATUS_AT, STATUS_AT + STATUS_CHARS));
-    this.#bodyBytes = Number(/\ncontent-length: *(\d+)/i.exec(head)?.[1]);
-    if (Number.isNaN(this.#bodyBytes)) throw new Error(`an answer without a length: ${head}`);
-    this.#missingBytes = this.#bodyBytes - (bytes.length - headBytes - HEAD_END.length);
+    const bodyBytes = Number(/\ncontent-length: *(\d+)/i.exec(head)?.[1]);
+    if (Number.isNaN(bodyBytes)) throw new Error(`an answer without a length: ${head}`);
+    const start = bytes.subarray(headBytes + HEAD_END.length);
+    this.#chunks = [start];
+    this.#missingBytes = bodyBytes - start.length;
     return true;
   }
 
   #end(status: number | undefined): void {
     const call = this.#call;
     this.#call = undefined;
-    call?.answered(status, this.#bodyBytes);
+    const [first] = this.#chunks;
+    call?.answered(status, first !== undefined && this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks));
   }
 }

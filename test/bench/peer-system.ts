@@ -5,5 +5,14 @@ export interface PeerSystem {
   put(index: number, key: string, value: Uint8Array): Promise<void>;
   /** @returns the number of bytes received, including any framing. */
   get(index: number, key: string): Promise<number>;
+  readonly batches?: Batches;
   stop(): Promise<void>;
+}
+
+/** Requests for many keys. Each rejects if any key fails. */
+export interface Batches {
+  /** @param value UTF-8 text. */
+  put(index: number, keys: readonly string[], value: Buffer): Promise<void>;
+  /** @returns the number of bytes received, including any framing. */
+  get(index: number, keys: readonly string[]): Promise<number>;
 }
