@@ -11,12 +11,7 @@ export const BATCH_LISTS = ['puts', 'deletes', 'gets'] as const;
 const anyText = v.string();
 const identified = { key: anyText, context: optional(anyText), writeId: optional(anyText) };
 const put = v.strictObject(
-  {
-    ...identified,
-    value: anyText,
-    encoding: optional(v.picklist(['utf8', 'base64'])),
-    contentType: optional(anyText),
-  },
+  { ...identified, value: anyText, encoding: optional(v.picklist(['utf8', 'base64'])), contentType: optional(anyText) },
   'a put is an object with only key, value, encoding, contentType, context and writeId',
 );
 const deletion = v.strictObject(identified, 'a delete is an object with only key, context and writeId');

@@ -76,9 +76,18 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
     batches: {
       async put(index, keys, value) {
         const stored = message(VALUE, value);
-        await transact(index, PUT, keys.map((key) => Buffer.concat([message(KEY, key), stored])));
+        await transact(
+          index,
+          PUT,
+          keys.map((key) => Buffer.concat([message(KEY, key), stored])),
+        );
       },
-      get: (index, keys) => transact(index, RANGE, keys.map((key) => message(KEY, key))),
+      get: (index, keys) =>
+        transact(
+          index,
+          RANGE,
+          keys.map((key) => message(KEY, key)),
+        ),
     },
     async stop() {
       for (const one of sessions) one.destroy();

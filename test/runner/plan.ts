@@ -78,7 +78,12 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   },
   {
     reason: 'the code of an earlier release, which needs the git history',
-    files: ['test/cluster/batches.test.ts', 'test/cluster/columns.test.ts', 'test/cluster/ids.test.ts', 'test/cluster/released-member.test.ts'],
+    files: [
+      'test/cluster/batches.test.ts',
+      'test/cluster/columns.test.ts',
+      'test/cluster/ids.test.ts',
+      'test/cluster/released-member.test.ts',
+    ],
   },
   {
     reason: 'unusual networks, load and rare administration',

@@ -152,32 +152,33 @@ test('QP-127 values get their content type as in a PUT, and a large one becomes 
   assert.ok(read[4]?.bytes.equals(film));
 });
 
-/** A member whose engine gives each key the same outcome. `answer` receives the number of the engine's request. */
-function scripted(answer: (request: number) => Outcome) {
-  const sizes: number[] = [];
+function scripted(answer: (command: Command) => Outcome) {
+  const commands: Command[] = [];
   const execute = (command: Command): Promise<Outcome> => {
-    const outcome = answer(sizes.length);
-    sizes.push(command.kind === 'batch' ? command.commands.length : 1);
-    if (command.kind !== 'batch' || outcome.kind === 'overloaded') return Promise.resolve(outcome);
-    return Promise.resolve({ kind: 'batch', outcomes: command.commands.map(() => outcome) } as Outcome);
+    commands.push(command);
+    return Promise.resolve(answer(command));
   };
   const engine = { execute, nameOf: () => '', personOf: () => undefined } as unknown as Engine;
-  return { host: { engine: () => engine, session: {} } as WriteHost, sizes };
+  return { host: { engine: () => engine, session: {} } as WriteHost, commands };
 }
 
 const OVERLOADED: Outcome = { kind: 'overloaded', message: 'too many requests' };
 const PUTS = ['a', '', 'b'].map((key) => ({ key, value: 'v' }));
 
 test('QP-126 the writes are one request of the engine, whose refusal fails the whole batch', async () => {
-  const { host, sizes } = scripted(() => OVERLOADED);
+  const { host, commands } = scripted(() => OVERLOADED);
   const lists = { puts: PUTS, deletes: [{ key: 'c', context: 'AA' }], gets: ['a', 'b'] };
   await assert.rejects(runBatch(host, { bucket: 'b', ...lists }), { code: 'OVERLOADED' });
   await assert.rejects(runBatch(host, { bucket: 'b', gets: lists.gets }), { code: 'OVERLOADED' });
-  assert.deepEqual(sizes, [3, 2]);
+  const batches = Map.groupBy(commands, (command) => 'batch' in command && command.batch);
+  assert.deepEqual(
+    [...batches.values()].map((all) => all.map(({ kind }) => kind).join()),
+    ['put,put,put', 'get,get'],
+  );
 });
 
 test('QP-126 a refusal after the writes fails only the gets', async () => {
-  const { host } = scripted((request) => (request === 0 ? ({ kind: 'written' } as Outcome) : OVERLOADED));
+  const { host } = scripted(({ kind }) => (kind === 'put' ? ({ kind: 'written' } as Outcome) : OVERLOADED));
   const { puts, gets } = await runBatch(host, { bucket: 'b', puts: PUTS, gets: ['a', 'b'] });
   assert.deepEqual(statuses([...puts, ...gets]), [200, 400, 200, 429, 429]);
 });
@@ -185,14 +186,17 @@ test('QP-126 a refusal after the writes fails only the gets', async () => {
 test('QP-125 gets beyond the size of an answer are refused without being read', async () => {
   await batch({ puts: [{ key: 'large', value: 'x'.repeat(MIB) }] });
   const { outcome } = await dispatch.read({ bucket: 'b', key: 'large' });
-  const { host, sizes } = scripted(() => outcome);
+  const { host, commands } = scripted(() => outcome);
   const all = Array.from({ length: 1_000 }, () => 'large');
   // The later rounds show that a finished answer releases its share of the common limit.
   for (let round = 0; round < 5; round += 1) {
     const { gets } = await runBatch(host, { bucket: 'b', gets: all });
-    assert.deepEqual(statuses(gets), all.map((_, index) => (index < 32 ? 200 : 413)));
+    assert.deepEqual(
+      statuses(gets),
+      all.map((_, index) => (index < 32 ? 200 : 413)),
+    );
   }
-  assert.deepEqual(sizes, [64, 64, 64, 64, 64]);
+  assert.equal(commands.length, 5 * 64);
 });
 
 test('PH-2 a batch’s disk errors do not reveal the file’s path', async () => {
