@@ -2,7 +2,7 @@
 import type { ImportReport } from './backup.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { HistoryResult } from './history.ts';
-import type { ReadResult, WriteResult } from './records.ts';
+import type { BatchResult, ReadResult, WriteResult } from './records.ts';
 import type { SheetReport } from './sheet-report.ts';
 
 /** The types that a hand-written route can name in its `operation`. `npm run openapi` generates their schemas. */
@@ -10,6 +10,7 @@ export interface HttpBodies {
   readonly error: ApiErrorBody;
   readonly read: ReadResult;
   readonly written: WriteResponse;
+  readonly batch: BatchResult;
   readonly patch: PatchRequest;
   readonly history: HistoryResult;
   readonly upload: UploadProgress;

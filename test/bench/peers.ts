@@ -119,12 +119,13 @@ async function run({ pids }: PeerSystem, load: Load, request: (index: number) =>
 
 /** Saves the profiles as `ringleaf-put-64-m1.cpuprofile` and so on. */
 async function profiled<T>(dir: string, name: string, { pids }: PeerSystem, work: () => Promise<T>): Promise<T> {
+  const fileOf = (pid: number): string => join(dir, `${pid}.cpuprofile`);
   for (const pid of pids) process.kill(pid, 'SIGUSR2');
-  await untilQuiet(() => pids);
+  await until('the profilers run', () => Promise.resolve(pids.every((pid) => existsSync(`${fileOf(pid)}.part`))));
   const result = await work();
   for (const pid of pids) process.kill(pid, 'SIGUSR2');
   for (const [index, pid] of pids.entries()) {
-    const file = join(dir, `${pid}.cpuprofile`);
+    const file = fileOf(pid);
     await until('a profile is saved', () => Promise.resolve(existsSync(file)));
     await rename(file, join(dir, `${name.replaceAll(' ', '-')}-m${index + 1}.cpuprofile`));
   }
@@ -148,7 +149,7 @@ async function measure(name: string, start: (dir: string) => Promise<PeerSystem>
         const title = `${name} ${verb} ${line}`;
         const work = (): Promise<Figure> => run(system, load, requests[verb]);
         const isProfiled = profile !== undefined && (name === 'ringleaf' || name === 'other');
-        if (!isProfiled) await untilQuiet(() => system.pids);
+        await untilQuiet(() => system.pids);
         round.set(title, await (isProfiled ? profiled(profile, title, system, work) : work()));
       }
     }

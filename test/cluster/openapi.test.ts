@@ -115,6 +115,14 @@ test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
   await send(`DELETE /v1/phones/${phoneId}`);
 });
 
+test('DM-161 responses fit the document: batches', TIMEOUT, async () => {
+  const puts = ['one', 'two', 'two', 'gone', ''].map((key) => ({ key, value: key }));
+  const written = await json('POST /v1/buckets/many/batch?w=all', { body: { puts } });
+  const deletes = [{ key: 'gone', context: written.puts[3].context }, { key: 'one' }];
+  await send('POST /v1/buckets/many/batch?r=1', { body: { deletes, gets: ['one', 'two', 'gone', 'never'] } });
+  await send('POST /v1/buckets/many/batch', { body: { gets: Array.from({ length: 1_001 }, String) }, status: 413 });
+});
+
 test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, async () => {
   const plan = `${NOTES}/keys/Plan.md`;
   await send(`PUT ${NOTES}`, { body: { n: 'all', merging: 'people' } });
