@@ -18,6 +18,9 @@ const MARKS: readonly (readonly [charset: string, mark: readonly number[]])[] = 
   ['utf-16le', [0xff, 0xfe]],
   ['utf-16be', [0xfe, 0xff]],
 ];
+const MARK_BYTE_MIN = 0xef;
+/** Creating a decoder costs more than decoding a short text. */
+const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** The Windows "ANSI" code page of each language. Other languages use Windows-1252. */
 const CODE_PAGES: readonly (readonly [charset: string, languages: string])[] = [
@@ -61,11 +64,11 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   if (marked !== undefined) return decoded(bytes, marked, false);
   const essence = essenceOf(contentType);
   if (!MAYBE_TEXT.test(essence)) return undefined;
-  const declared = charsetOf(contentType);
   const isWide = detectUtf16(bytes);
-  if (isWide === undefined && bytes.subarray(0, LOOKED_AT_BYTES).some(isControl)) return undefined;
+  if (isWide === undefined && hasControls(bytes)) return undefined;
   const plain = isWide === undefined ? decoded(bytes, 'utf-8', false) : undefined;
   if (plain !== undefined) return plain;
+  const declared = charsetOf(contentType);
   const told = declared === undefined ? undefined : decoded(bytes, declared, false);
   if (told !== undefined) return told;
   if (isWide !== undefined) return decoded(bytes, isWide, true);
@@ -90,6 +93,7 @@ export function readBeginning(bytes: Uint8Array, contentType = '', language?: st
 
 /** Returns the charset given by a byte order mark, if there is one. */
 export function markedCharset(bytes: Uint8Array): string | undefined {
+  if ((bytes[0] ?? 0) < MARK_BYTE_MIN) return undefined;
   return MARKS.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte))?.[0];
 }
 
@@ -115,12 +119,13 @@ export function charsetOf(contentType: string): string | undefined {
 }
 
 export function essenceOf(contentType: string): string {
-  return (contentType.split(';')[0] ?? '').trim().toLowerCase();
+  const end = contentType.indexOf(';');
+  return (end === -1 ? contentType : contentType.slice(0, end)).trim().toLowerCase();
 }
 
 function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextReading | undefined {
   try {
-    const decoder = new TextDecoder(charset, { fatal: true });
+    const decoder = charset === 'utf-8' ? UTF8 : new TextDecoder(charset, { fatal: true });
     if (charset !== 'utf-8' && CONTROL.test(new TextDecoder(charset).decode(bytes.subarray(0, LOOKED_AT_BYTES))))
       return undefined;
     const value = decoder.decode(bytes);
@@ -131,8 +136,13 @@ function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextRead
 }
 
 /** No code page uses these bytes within a character, so this rejects most binary data before decoding. */
-function isControl(byte: number): boolean {
-  return byte < 0x20 && !TEXT_CONTROLS.includes(byte);
+function hasControls(bytes: Uint8Array): boolean {
+  const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
+  for (let at = 0; at < looked; at += 1) {
+    const byte = bytes[at] ?? 0;
+    if (byte < 0x20 && !TEXT_CONTROLS.includes(byte)) return true;
+  }
+  return false;
 }
 
 /** Legacy text rarely forms valid UTF-8 sequences, so a majority of valid ones indicates damaged UTF-8. */

@@ -8,10 +8,10 @@
  * Each sibling of a key has its own rows.
  */
 import { PERSON_BYTES_MAX } from '../../p2p/bounds.ts';
-import { isJsonType, readText } from '../formats/charset.ts';
+import { isJsonType } from '../formats/charset.ts';
 import type { Sql } from './link-tables.ts';
-import type { DatedRow, DateQuery, Document } from './protocol.ts';
-import type { Value } from './texts.ts';
+import type { DatedRow, DateQuery } from './protocol.ts';
+import type { Decoded } from './texts.ts';
 
 export const DATE_TABLES = `
   CREATE TABLE dates(id INTEGER, sibling INTEGER, field TEXT, bucket TEXT NOT NULL, day TEXT NOT NULL, PRIMARY KEY(id, sibling, field)) WITHOUT ROWID;
@@ -34,7 +34,7 @@ export class DateTables {
     this.#sql = sql;
   }
 
-  add(id: number, { bucket, values }: Document): void {
+  add(id: number, bucket: string, values: readonly Decoded[]): void {
     const { run } = this.#sql;
     for (const [sibling, value] of values.entries()) {
       const texts = shortTextsOf(value);
@@ -53,7 +53,7 @@ export class DateTables {
   }
 
   /** Compares a key's rows with its new values in the watched fields. Call it before `forget`. */
-  noteChange(bucket: string, id: number | undefined, values: readonly Value[]): void {
+  noteChange(bucket: string, id: number | undefined, values: readonly Decoded[]): void {
     const watched = this.#watched.get(bucket);
     if (watched === undefined || this.#isChanged) return;
     const rows = this.#sql.all<{ readonly json: string }>('SELECT json FROM dated WHERE id = ?', id ?? null);
@@ -97,9 +97,8 @@ function watchedIn(siblings: readonly Texts[], watched: ReadonlyMap<string, read
   return [...new Set(lines)].sort().join();
 }
 
-function shortTextsOf({ bytes, contentType }: Value): Texts {
-  const text = isJsonType(contentType) ? readText(bytes, contentType)?.value : undefined;
-  if (text === undefined || !QUOTED_DAY.test(text)) return [];
+function shortTextsOf({ text, contentType }: Decoded): Texts {
+  if (text === undefined || !QUOTED_DAY.test(text) || !isJsonType(contentType)) return [];
   try {
     const record: unknown = JSON.parse(text);
     if (typeof record !== 'object' || record === null || Array.isArray(record)) return [];

@@ -20,7 +20,7 @@ import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
-import { findIn, passagesOf } from './texts.ts';
+import { decode, findIn, passagesOf, type Decoded } from './texts.ts';
 import { termsOf } from './words.ts';
 
 /** Increase this when the tables or the tokenization change. */
@@ -38,6 +38,7 @@ const RANKED_MAX = 400;
 const NAMED_MAX = 200;
 /** Enough hex digits to avoid collisions between folders. */
 const PLACE_DIGITS = 24;
+const PLACES_MAX = 1_000;
 /**
  * Stores only which words occur in which row. Prefixes of up to four letters are indexed, since each may match
  * thousands of words.
@@ -69,6 +70,9 @@ interface FoundRow extends KeyName {
 
 type Bound = readonly (string | number | Uint8Array | null)[];
 
+/** Caches `placeOf`, because many keys share few folders. */
+const places = new Map<string, string>();
+
 export function openIndex(file: string): IndexCalls {
   const database = open(file);
   const statements = new Map<string, Statement>();
@@ -98,7 +102,7 @@ export function openIndex(file: string): IndexCalls {
   const dates = new DateTables({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
-  const forget = (partition: number, { id, leaf, hash }: KeyRow): void => {
+  const forget = (partition: number, { id, leaf, hash }: Omit<KeyRow, 'bucket' | 'key'>): void => {
     run('DELETE FROM words WHERE rowid = ?', id);
     run('DELETE FROM names WHERE rowid = ?', id);
     run('DELETE FROM keys WHERE id = ?', id);
@@ -116,20 +120,21 @@ export function openIndex(file: string): IndexCalls {
       ).map((row) => [idOf(row), row]),
     );
   const replace = (document: Document): void => {
-    const { partition, leaf, bucket, key, hash, values } = document;
-    const old = all<KeyRow>(
-      'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
+    const { partition, leaf, bucket, key, hash } = document;
+    const values = document.values.map(decode);
+    const old = all<Pick<KeyRow, 'id' | 'hash'>>(
+      'SELECT id, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
       partition,
       leaf,
       key,
       bucket,
     );
     dates.noteChange(bucket, old[0]?.id, values);
-    for (const row of old) forget(partition, row);
+    for (const row of old) forget(partition, { ...row, leaf });
     // The key is no longer in the store.
     if (hash === undefined) return;
-    const name = [...placesOf(bucket, key), ...termsOf(key)];
-    const words = [...new Set([...name, ...values.flatMap(passagesOf).flatMap(({ text }) => termsOf(text))])];
+    const name = placesOf(bucket, key).concat(termsOf(key));
+    const words = [...new Set(name.concat(termsOf(textOf(values))))];
     const id = run(
       'INSERT INTO keys(partition, leaf, bucket, key, hash, length, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
       partition,
@@ -143,8 +148,8 @@ export function openIndex(file: string): IndexCalls {
     if (values.length > 0) {
       run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, words.join(' '));
       run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
-      links.add(id, document);
-      dates.add(id, document);
+      links.add(id, document, values);
+      dates.add(id, bucket, values);
     }
     sums.fold(partition, leaf, hash);
   };
@@ -292,10 +297,19 @@ function matchesOf({ words, bucket, folder }: Query): readonly string[] {
   return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
 }
 
+/** The searchable text of a key's values, with a line for each field. */
+function textOf(values: readonly Decoded[]): string {
+  let all = '';
+  for (const value of values) for (const { text } of passagesOf(value)) all += `${text}\n`;
+  return all;
+}
+
 /** The scope tokens for a key's bucket and each folder above it. */
 function placesOf(bucket: string, key: string): readonly string[] {
-  const ends = [...key.matchAll(/\//g)].map(({ index }) => index + 1);
-  return [0, ...ends].map((end) => placeOf(bucket, key.slice(0, end)));
+  const tokens = [placeOf(bucket)];
+  for (let end = key.indexOf('/'); end !== -1; end = key.indexOf('/', end + 1))
+    tokens.push(placeOf(bucket, key.slice(0, end + 1)));
+  return tokens;
 }
 
 /**
@@ -303,7 +317,13 @@ function placesOf(bucket: string, key: string): readonly string[] {
  * @param folder Includes the trailing slash.
  */
 function placeOf(bucket: string, folder = ''): string {
-  return `\u{e000}${createHash('sha256').update(`${bucket}\0${folder}`).digest('hex').slice(0, PLACE_DIGITS)}`;
+  const path = `${bucket}\0${folder}`;
+  const known = places.get(path);
+  if (known !== undefined) return known;
+  if (places.size === PLACES_MAX) places.clear();
+  const place = `\u{e000}${createHash('sha256').update(path).digest('hex').slice(0, PLACE_DIGITS)}`;
+  places.set(path, place);
+  return place;
 }
 
 function idOf({ bucket, key }: KeyName): string {

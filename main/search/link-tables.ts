@@ -11,8 +11,7 @@
  */
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import type { TagCount } from '../contract/index.ts';
-import { readText } from '../formats/charset.ts';
-import { isFile, languageOf } from '../shared/content-type.ts';
+import { isFile } from '../shared/content-type.ts';
 import {
   attachmentsOf,
   backlinksOf,
@@ -25,9 +24,9 @@ import {
 } from '../shared/links/graph.ts';
 import { planRelinkAfter } from '../shared/links/plan.ts';
 import { folded, resolve, titleKey, type Title } from '../shared/links/resolve.ts';
-import { scan, tagKey, type Scanned } from '../shared/links/scan.ts';
+import { mayHaveLinks, scan, tagKey, type Scanned } from '../shared/links/scan.ts';
 import type { Changed, ChangedQuery, Document, KeyName, LinkIndexCalls } from './protocol.ts';
-import type { Value } from './texts.ts';
+import { decode, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
   CREATE INDEX by_title ON keys(title) WHERE title IS NOT NULL;
@@ -42,6 +41,7 @@ export const LINK_TABLES = `
 
 /** The product's own buckets have no titles, links or tags. */
 const OWN_BUCKETS = '.ringleaf-';
+const NO_LINKS: Scanned = { links: [], aliases: [], tags: [] };
 
 type Bound = readonly (string | number | null)[];
 
@@ -70,7 +70,7 @@ export class LinkTables {
     return [hashOf(bucket, titleKey(key)), values.length === 0 ? null : writtenAt, Number(holdsFile(values))];
   }
 
-  add(id: number, { bucket, key, values }: Document): void {
+  add(id: number, { bucket, key }: KeyName, values: readonly Decoded[]): void {
     if (isOwn(bucket)) return;
     const { run } = this.#sql;
     const { links, aliases, tags } = scanValues(values);
@@ -92,7 +92,7 @@ export class LinkTables {
   calls(): LinkIndexCalls {
     const graphWith = (known: readonly KnownKey[]): Graph => withKnown(this.#graph(), known);
     return {
-      scan: (values) => ({ ...scanValues(values), isFile: holdsFile(values) }),
+      scan: (values) => ({ ...scanValues(values.map(decode)), isFile: holdsFile(values) }),
       resolve: (note, targets, known, withDeleted = false) => {
         const graph = withKnown(this.#graph({ withDeleted }), known);
         return targets.map((target) => {
@@ -193,16 +193,16 @@ function holdsFile(values: readonly Value[]): boolean {
   return values.length > 0 && values.every(({ contentType }) => isFile(contentType));
 }
 
-function scanValues(values: readonly Value[]): Scanned {
-  const texts = values.flatMap(({ bytes, contentType }) => {
-    const text = languageOf(contentType) === 'text' ? undefined : readText(bytes, contentType)?.value;
-    return text === undefined ? [] : [{ text, contentType }];
-  });
+function scanValues(values: readonly Decoded[]): Scanned {
+  const texts = values.flatMap(({ text, contentType }) =>
+    text !== undefined && mayHaveLinks(text, contentType) ? [{ text, contentType }] : [],
+  );
+  if (texts.length === 0) return NO_LINKS;
   try {
     return scan(texts);
   } catch (error) {
     // Thousands of nested quotes overflow the parser's stack. Such a note must not stop the indexing of others.
-    if (error instanceof RangeError) return scan([]);
+    if (error instanceof RangeError) return NO_LINKS;
     throw error;
   }
 }

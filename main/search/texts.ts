@@ -1,6 +1,6 @@
 /** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../shared/merge/json-source.ts';
-import { essenceOf, readText } from '../formats/charset.ts';
+import { isJsonType, readText } from '../formats/charset.ts';
 import { begunWords, placeIn, type QueryWord } from './words.ts';
 
 export interface Value {
@@ -8,10 +8,16 @@ export interface Value {
   readonly contentType: string;
 }
 
+/** A value with its text, which is `undefined` if the value is binary. */
+export interface Decoded {
+  readonly text: string | undefined;
+  readonly contentType: string;
+}
+
 export interface Passage {
   readonly text: string;
   /** The field that contains the text. */
-  readonly field?: string;
+  readonly field?: string | undefined;
 }
 
 export interface Found {
@@ -26,12 +32,14 @@ const SNIPPET_CHARS = 160;
 /** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
+export function decode({ bytes, contentType }: Value): Decoded {
+  return { text: readText(bytes, contentType)?.value, contentType };
+}
+
 /** Returns nothing for binary values. */
-export function passagesOf({ bytes, contentType }: Value): readonly Passage[] {
-  const text = readText(bytes, contentType)?.value;
+export function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
   if (text === undefined) return [];
-  const isJson = /[/+]json$/.test(essenceOf(contentType));
-  return (isJson ? fieldsOf(text) : undefined) ?? [{ text }];
+  return (isJsonType(contentType) ? fieldsOf(text) : undefined) ?? [{ text }];
 }
 
 /** Keeps numbers as written. `JSON.parse` would turn 12.50 into 12.5 and round long numbers. */
@@ -40,9 +48,8 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   if (!('root' in parsed)) return undefined;
   const found: Passage[] = [];
   const collect = (node: SourceNode, field: string | undefined, depth: number): void => {
-    const place = field === undefined ? {} : { field };
-    if (node.kind === 'string') found.push({ text: node.text, ...place });
-    else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), ...place });
+    if (node.kind === 'string') found.push({ text: node.text, field });
+    else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), field });
     else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
     else if (node.kind === 'object' && depth < DEPTH_MAX)
       for (const { name, value } of node.parts) collect(value, name, depth + 1);
@@ -62,7 +69,7 @@ export function findIn(name: string, values: readonly Value[], sought: readonly 
   };
   if (begunIn(name) === sought.length) return { where: 'name', snippet: firstLine(values) };
   let [best, most]: [Passage | undefined, number] = [undefined, 0];
-  for (const { text, ...place } of values.flatMap(passagesOf)) {
+  for (const { text, ...place } of values.map(decode).flatMap(passagesOf)) {
     for (const line of text.split('\n')) {
       const count = begunIn(line);
       if (count > most) [best, most] = [{ text: line, ...place }, count];
@@ -87,7 +94,7 @@ function around(line: string, sought: readonly QueryWord[]): string {
 
 function firstLine(values: readonly Value[]): string {
   for (const value of values) {
-    const passages = passagesOf(value);
+    const passages = passagesOf(decode(value));
     const line = passages.flatMap(({ text }) => text.split('\n')).find((one) => /[\p{L}\p{N}]/u.test(one));
     if (line !== undefined) return around(line, []);
   }

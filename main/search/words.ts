@@ -37,6 +37,7 @@ const IS_SIGNS = new RegExp(`^${SIGNS}$`, 'u');
 const SPELT: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' };
 const SPELT_OUT = new RegExp(`[${Object.keys(SPELT).join('')}]`, 'g');
 const ASCII = /^[\0-\x7f]*$/;
+const ASCII_WORD = /[a-z\d]+/g;
 /** Longer words are truncated, and still match by prefix. */
 const WORD_CHARS_MAX = 64;
 
@@ -56,6 +57,7 @@ export function wordsOf(text: string): readonly QueryWord[] {
 
 /** Returns the terms to index for a text. For any word in the text, each of its terms is a prefix of one of these. */
 export function termsOf(text: string): readonly string[] {
+  if (ASCII.test(text)) return text.toLowerCase().match(ASCII_WORD)?.map(shortened) ?? [];
   const letters = withUmlautsSpelt(text);
   return [...spacedWords(letters), ...(letters.match(UNSPACED_RUNS) ?? []).flatMap(piecesOf)];
 }
@@ -115,7 +117,11 @@ function askedWords(letters: string): readonly string[] {
 }
 
 function cut(letters: string): readonly string[] {
-  return (letters.match(WORD) ?? []).map((word) => word.slice(0, WORD_CHARS_MAX));
+  return (letters.match(WORD) ?? []).map(shortened);
+}
+
+function shortened(word: string): string {
+  return word.slice(0, WORD_CHARS_MAX);
 }
 
 function spacedWords(letters: string): readonly string[] {

@@ -70,6 +70,12 @@ export function tagKey(tag: string): string {
   return tag.replace(/^#/, '').normalize('NFC').toLowerCase();
 }
 
+/** False if scanning the text would find no link, alias or tag. */
+export function mayHaveLinks(text: string, contentType: string): boolean {
+  const language = languageOf(contentType);
+  return language === 'markdown' || (language === 'json' && text.includes(']('));
+}
+
 function scanVersion({ text, contentType }: Text): Scanned {
   const language = languageOf(contentType);
   if (language === 'markdown') return scanNote(text);
