@@ -13,8 +13,6 @@ import type { Summary } from '../contract/summary.ts';
 import type { Phrase } from '../contract/index.ts';
 import { t } from '../shared/messages/summaries.ts';
 import { inBatches } from '../engine/batches.ts';
-import { UNSIZED_KEYS } from '../engine/groups.ts';
-import { mapLimit } from '../shared/each-limit.ts';
 
 const LINE_CHARS = 140;
 const FIELD_CHARS = 40;
@@ -29,7 +27,7 @@ export async function readSummaries(
   keys: readonly string[],
 ): Promise<readonly Summary[]> {
   const batched = inBatches(engine);
-  const read = await mapLimit(keys, UNSIZED_KEYS, (key) => readSummary(batched, bucket, key));
+  const read = await Promise.all(keys.map((key) => readSummary(batched, bucket, key)));
   return read.filter((summary) => summary !== undefined);
 }
 

@@ -5,14 +5,15 @@ import { runUndo, undoOfWrite } from './undo.ts';
 import type { Undo } from '../conflicts/model/saving.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { messageOf, type Client } from '../../client/client.ts';
-import { eachLimit } from '../../../main/shared/each-limit.ts';
+import { eachBatch } from '../../../main/shared/each-limit.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 import { lastWriteContext } from '../../client/writing.ts';
 import { NOTHING_READ, readKey, hasCode } from '../../../main/shared/reads.ts';
 
-const AT_ONCE = 8;
+/** Each answer holds a value of up to 1 MiB in base64, and the member queues at most 32 MiB for a window. */
+export const DELETED_AT_ONCE = 16;
 
 export interface Deleted {
   readonly name: KeyName;
@@ -70,7 +71,7 @@ export class DeletedRecords implements RecordStep {
     const taking = this.#gone;
     this.#gone = [];
     const failed: Deleted[] = [];
-    await eachLimit(taking, AT_ONCE, async (one) => {
+    await eachBatch(taking, DELETED_AT_ONCE, async (one) => {
       await runUndo(this.#ports.client, one.undo).catch(() => failed.push(one));
     });
     // Append, because a redo may have deleted other records in the meantime.
@@ -89,7 +90,7 @@ export class DeletedRecords implements RecordStep {
     this.#back = [];
     const gone: Deleted[] = [];
     const stayed: string[] = [];
-    await eachLimit(taking, AT_ONCE, async (one) => {
+    await eachBatch(taking, DELETED_AT_ONCE, async (one) => {
       await this.#deleteAgain(one).then(
         (deleted) => deleted !== null && gone.push(deleted),
         (error: unknown) =>

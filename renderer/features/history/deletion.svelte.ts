@@ -4,13 +4,18 @@
  */
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { deletedMessage, DeletedRecords, deleteSeen, whyNotDeleted, type Deleted } from './deleted-records.ts';
-import { eachLimit } from '../../../main/shared/each-limit.ts';
+import {
+  DELETED_AT_ONCE,
+  deletedMessage,
+  DeletedRecords,
+  deleteSeen,
+  whyNotDeleted,
+  type Deleted,
+} from './deleted-records.ts';
+import { eachBatch } from '../../../main/shared/each-limit.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { t } from './messages.ts';
-
-const AT_ONCE = 8;
 
 /** Options of the caller that opens the confirmation. */
 export interface DeletionOptions {
@@ -75,7 +80,7 @@ export class Deletion {
     const seen = await this.#seen;
     const deleted = new Map<KeyName, Deleted>();
     const stayed: { readonly name: KeyName; readonly why: string }[] = [];
-    await eachLimit(names, AT_ONCE, async (name) => {
+    await eachBatch(names, DELETED_AT_ONCE, async (name) => {
       if (this.#isStopped) return;
       await this.#delete(name, seen.get(name) ?? null).then(
         (one) => deleted.set(name, one),
@@ -100,7 +105,7 @@ export class Deletion {
 
   async #look(names: readonly KeyName[]): Promise<ReadonlyMap<KeyName, ReadResult | null>> {
     const seen = new Map<KeyName, ReadResult | null>();
-    await eachLimit(names, AT_ONCE, async (name) => {
+    await eachBatch(names, DELETED_AT_ONCE, async (name) => {
       if (this.asked === names && !this.#isStopped)
         seen.set(name, await readKey(this.#app.client, name).catch(() => null));
     });

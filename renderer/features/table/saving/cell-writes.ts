@@ -1,4 +1,4 @@
-/** The writes of a table: in the order of the user's steps within each record, and a few records at a time. */
+/** The writes of a table: in the order of the user's steps within each record, and a batch of records at a time. */
 import type { OpenText } from '../../../context/moves.svelte.ts';
 import { SaveQueue } from '../../editor/saving.svelte.ts';
 import type { TableRow } from '../rows.ts';
@@ -26,7 +26,8 @@ interface AdditionSource {
 /** @param earlier The record as the previous write in its queue saved it. */
 type Write = (earlier: TableRow | undefined) => Promise<Saved | undefined>;
 
-const CONCURRENT_RECORDS_MAX = 8;
+/** Each answer holds a record of up to 1 MiB, and the member queues at most 32 MiB for a window. */
+export const RECORDS_AT_ONCE = 30;
 
 export class CellWrites {
   readonly #ports: CellPorts;
@@ -35,7 +36,7 @@ export class CellWrites {
   /** The records that have pending writes, by key. */
   readonly #records = new Map<string, { readonly queue: SaveQueue; lastSaved?: TableRow }>();
   readonly #waitingForSlot: (() => void)[] = [];
-  #freeSlots = CONCURRENT_RECORDS_MAX;
+  #running = 0;
 
   /** @param onAdded Called with the record after each addition. */
   constructor(ports: CellPorts, bucket: string, onAdded?: (row: TableRow) => void) {
@@ -95,13 +96,16 @@ export class CellWrites {
   }
 
   async #takeSlot(): Promise<void> {
-    if (this.#freeSlots > 0) this.#freeSlots -= 1;
+    if (this.#running < RECORDS_AT_ONCE && this.#waitingForSlot.length === 0) this.#running += 1;
     else await new Promise<void>((resolve) => this.#waitingForSlot.push(resolve));
   }
 
+  /** Waiting writes start together, so that they share one round trip and the member commits them together. */
   #releaseSlot(): void {
-    const next = this.#waitingForSlot.shift();
-    if (next === undefined) this.#freeSlots += 1;
-    else next();
+    this.#running -= 1;
+    if (this.#running > 0) return;
+    const next = this.#waitingForSlot.splice(0, RECORDS_AT_ONCE);
+    this.#running = next.length;
+    for (const start of next) start();
   }
 }

@@ -6,9 +6,10 @@ import { withField } from '../../../../main/shared/fields/record.ts';
 import { typeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
 import { rowOf, type TableRow } from '../rows.ts';
+import { RECORDS_AT_ONCE } from './cell-writes.ts';
 import { writtenIn } from './save-field.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
-import { eachLimit } from '../../../../main/shared/each-limit.ts';
+import { eachBatch } from '../../../../main/shared/each-limit.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -17,7 +18,6 @@ import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 import { t } from './messages.ts';
 
 const NEIGHBOURS = 20;
-const CONCURRENCY = 8;
 
 export interface NewRecordPorts {
   readonly read: (name: KeyName) => Promise<ReadResult>;
@@ -46,9 +46,9 @@ export async function addRecords(
   const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
   const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
   const begun = new Set<string>();
-  await eachLimit(
+  await eachBatch(
     block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
-    CONCURRENCY,
+    RECORDS_AT_ONCE,
     async ([name = '', ...cells]) => {
       const key = name.trim().normalize('NFC');
       // Two concurrent writes with the same name would become siblings.
@@ -120,7 +120,7 @@ export class CreatedRecords implements RecordStep {
 
   async redo(): Promise<StepResult | null> {
     const [rows, faults]: [TableRow[], string[]] = [[], []];
-    await eachLimit(this.#rows, CONCURRENCY, async ({ key, text = '{}' }) => {
+    await eachBatch(this.#rows, RECORDS_AT_ONCE, async ({ key, text = '{}' }) => {
       await addRecord(this.#ports, this.#table.bucket, { key, text }).then(
         (row) => rows.push(row),
         (error: unknown) => faults.push(messageOf(error)),
@@ -143,7 +143,7 @@ async function deleteRecords(
   rows: readonly TableRow[],
 ): Promise<Added> {
   const [gone, faults]: [TableRow[], string[]] = [[], []];
-  await eachLimit(rows, CONCURRENCY, async (row) => {
+  await eachBatch(rows, RECORDS_AT_ONCE, async (row) => {
     await deleteIfUnchanged(client, bucket, row).then(
       (isOut) => isOut && gone.push(row),
       (error: unknown) => faults.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),

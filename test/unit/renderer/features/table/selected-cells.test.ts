@@ -10,6 +10,7 @@ import { soon } from '../../../../cluster/member-harness.ts';
 import { openTable } from './saving/open-table.ts';
 
 const { CellEditing } = await import('../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
+const { RECORDS_AT_ONCE } = await import('../../../../../renderer/features/table/saving/cell-writes.ts');
 const { watch } = await import('../../effects.svelte.ts');
 
 const THREE = { a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 }, c: { place: 'C3', n: 3 } };
@@ -398,6 +399,29 @@ test('TB-6 a bulk edit gives up early if the member has stopped', async () => {
   mark.selectAll();
   await editing.clear();
   assert.equal(editing.unsaved[0]?.failed, 200);
-  assert.ok(asked < 50, `${asked} questions`);
+  assert.ok(asked <= 2 * RECORDS_AT_ONCE, `${asked} questions`);
+  table.close();
+});
+
+test('TB-74 a bulk edit and its undo send their records in batches', async () => {
+  const records = Object.fromEntries(Array.from({ length: 70 }, (_, at) => [`r${at}`, { place: 'B12' }]));
+  const { table, mark, ports } = await openTable(records);
+  const batches: number[] = [];
+  let running = 0;
+  let answers: Promise<unknown> = Promise.resolve();
+  // The answers arrive one by one, as they do over a socket.
+  const patch: typeof ports.patch = async (params) => {
+    batches.push(running === 0 ? 1 : (batches.pop() ?? 0) + 1);
+    running += 1;
+    await (answers = answers.then(() => new Promise(setImmediate)));
+    running -= 1;
+    return ports.patch(params);
+  };
+  const editing = new CellEditing(table, mark, { ...ports, patch });
+  mark.set(0, 1);
+  mark.selectAll();
+  await editing.clear();
+  await editing.undo();
+  assert.deepEqual(batches, [30, 30, 10, 30, 30, 10]);
   table.close();
 });
