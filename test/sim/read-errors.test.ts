@@ -83,12 +83,14 @@ test('AE-32 a lone device does not treat a transient read error as damage', () =
   assert.equal(lab.put(NOTES, KEY, 'v2', 'ada', { context: first.context })?.kind, 'written');
   const { node } = lab.member('ada');
   assert.ok(node !== undefined);
-  const step = node.step.bind(node);
-  node.step = (event, now) =>
-    step(
-      event.kind === 'read'
-        ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }
-        : event,
+  const stepAll = node.stepAll.bind(node);
+  node.stepAll = (events, now) =>
+    stepAll(
+      events.map((event) =>
+        event.kind === 'read'
+          ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }
+          : event,
+      ),
       now,
     );
   assert.equal(
