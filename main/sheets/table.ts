@@ -127,7 +127,8 @@ async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]
   const giveWay = createYielder();
   for (const { cells } of rows) {
     await giveWay();
-    for (const [index, cell] of cells.entries()) if (!isEmpty(cell)) used.add(index);
+    for (let index = 0; index < cells.length; index += 1)
+      if (!used.has(index) && !isEmpty(cells[index])) used.add(index);
   }
   return [...used].sort((a, b) => a - b);
 }

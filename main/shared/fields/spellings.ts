@@ -11,6 +11,8 @@ const TRUE_FALSE: readonly (readonly [string, string])[] = [
   ['wahr', 'falsch'],
   ['vrai', 'faux'],
 ];
+/** Every date begins or ends with its year. One test spares most texts the four patterns. */
+const HAS_YEAR = /^\d{4}\D|\D\d{4}$/;
 const YEAR_FIRST = /^(\d{4})([-/.])(\d{1,2})\2(\d{1,2})$/;
 export const YEAR_LAST = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/;
 const SHORT_YEAR = /^(\d{1,2}([-/.])\d{1,2}\2)(\d{2})(?!\d)/;
@@ -29,6 +31,7 @@ export function booleanOf(text: string): boolean | undefined {
 
 /** Parses a date into ISO 8601. Returns `either` if day and month could be swapped and `order` is not given. */
 export function dateOf(text: string, order?: DayOrder): string | 'either' | undefined {
+  if (!HAS_YEAR.test(text)) return undefined;
   const [, year, , month, day] = YEAR_FIRST.exec(text) ?? [];
   if (year !== undefined) return isoOf(year, Number(month), Number(day));
   const [, first, mark, second, last] = YEAR_LAST.exec(text) ?? [];

@@ -30,8 +30,11 @@ const REPEATS_MIN = 2.5;
  * such as `1.10` is too little to tell a price from a version.
  */
 export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
+  const first = cellToText(cells[0]).trim();
+  // Most columns of text end here, before all their cells are collected.
+  if (cells.length === 0 || (readAmount(first, '.') ?? readAmount(first, ',')) === undefined) return undefined;
   const texts = [...new Set(cells.map((cell) => cellToText(cell).trim()))];
-  const decimalMark = texts.length === 0 ? undefined : decimalMarkOf(texts);
+  const decimalMark = decimalMarkOf(texts);
   if (decimalMark === undefined) return undefined;
   let decimals = 0;
   const currencies = new Set<string | undefined>();
