@@ -12,6 +12,6 @@ import type { Engine } from './engine.ts';
 export function inBatches<Executor extends Pick<Engine, 'execute'>>(engine: Executor): Executor {
   const batch = Symbol('batch');
   const execute = (command: Command): ReturnType<Engine['execute']> =>
-    engine.execute(isKeyCommand(command) && command.bucket !== PARTS_BUCKET ? { batch, ...command } : command);
+    engine.execute(isKeyCommand(command) && command.bucket !== PARTS_BUCKET ? { ...command, batch } : command);
   return { ...engine, execute };
 }

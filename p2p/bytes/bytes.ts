@@ -16,7 +16,9 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 
 /** The result has the length of `a`. */
 export function xorBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
-  return a.map((byte, index) => byte ^ (b[index] ?? 0));
+  const result = new Uint8Array(a.length);
+  for (let index = 0; index < a.length; index += 1) result[index] = (a[index] ?? 0) ^ (b[index] ?? 0);
+  return result;
 }
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));

@@ -51,6 +51,11 @@ export function utf8Decode(bytes: Uint8Array, from = 0, to: number = bytes.lengt
   return text;
 }
 
+/** Like `utf8Decode`, for text that will not come again, which would only displace others from the cache. */
+export function utf8DecodeOnce(bytes: Uint8Array): string {
+  return decoder.decode(bytes);
+}
+
 function isText(text: string, bytes: Uint8Array, from: number, to: number): boolean {
   if (text.length !== to - from) return false;
   for (let index = 0; index < text.length; index += 1) if (text.charCodeAt(index) !== bytes[from + index]) return false;

@@ -99,12 +99,12 @@ function encodeToken(
 ): string {
   const writer = new ByteWriter()
     .u8(writes.length === 0 ? VERSION : VERSION_WITH_WRITES)
-    .raw(ref.position.subarray(0, KEY_BYTES));
+    .raw(ref.position.slice(0, KEY_BYTES));
   writeContext(writer, context);
   writer.varint(Math.min(stamp, CLIENT_STAMP_MAX));
   if (writes.length > 0) writeWrites(writer, context, writes);
   const body = writer.finish();
-  return toBase64url(new ByteWriter().raw(body).raw(checkOf(body)).raw(seal(body)).finish());
+  return new ByteWriter().raw(body).raw(checkOf(body)).raw(seal(body)).use(toBase64url);
 }
 
 /** Encodes each write's actor as an index into the context's actors. */

@@ -16,7 +16,7 @@
  * bucket's setting can therefore change freely while members are offline. The setting has two effects: a write replaces
  * everything its coordinator stores (`writeLatest`), and a read returns only the latest sibling (`latestOnly`).
  */
-import type { ActorId, Dot } from '../types.ts';
+import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers, difference, EMPTY_CONTEXT, only, union, unionOf, upTo, withWrite } from './causal-context.ts';
 import { compareDots, sameDot } from './dot.ts';
@@ -134,12 +134,10 @@ export function liveSiblings(object: KeyObject): readonly StoredSibling[] {
 
 /** Whether any earlier version of this key has been replaced. */
 export function hasPast({ context, siblings }: KeyObject): boolean {
-  const isNow = (actor: ActorId, counter: number): boolean =>
-    siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter);
-  return (
-    siblings.some(({ seen }) => withoutMarks(seen).upper.size > 0) ||
-    [...withoutMarks(context).upper].some(([actor, counter]) => !isNow(actor, counter))
-  );
+  if (siblings.some(({ seen }) => withoutMarks(seen).upper.size > 0)) return true;
+  for (const [actor, counter] of withoutMarks(context).upper)
+    if (!siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter)) return true;
+  return false;
 }
 
 export function holds(object: KeyObject, dot: Dot): boolean {

@@ -77,14 +77,15 @@ export function decodeSibling(bytes: Uint8Array): StoredSibling {
 
 export function writeContext(writer: ByteWriter, context: CausalContext): void {
   writer.varint(context.upper.size);
-  for (const [actor, counter] of upperEntries(context)) writeDot(writer, { actor, counter });
+  for (const [actor, counter] of context.upper.size < 2 ? context.upper : upperEntries(context))
+    writeDot(writer, { actor, counter });
   writeRanges(writer, context.except);
 }
 
 /** @throws MalformedError */
 export function readContext(reader: ByteReader): CausalContext {
-  const upper = new Map<ActorId, number>();
   const size = reader.varint(ENTRIES_MAX);
+  const upper = new Map<ActorId, number>();
   let before = '';
   for (let index = 0; index < size; index += 1) {
     const { actor, counter } = readDot(reader);
@@ -159,10 +160,24 @@ function readSibling(reader: ByteReader, dot: Dot): StoredSibling {
   const writtenAt = reader.f64();
   const writeId = reader.text(WRITE_ID_BYTES_MAX);
   const seen = readContext(reader);
-  const extras = readExtras(reader);
+  const extras = reader.u8();
+  if (extras > (HAS_STAMP | HAS_REPLACED)) throw new MalformedError('a sibling has unknown parts');
+  const stamp = (extras & HAS_STAMP) === 0 ? undefined : reader.varint(STAMP_MAX);
+  const replaced = (extras & HAS_REPLACED) === 0 ? undefined : readReplaced(reader);
   const value = reader.flag() ? reader.bytes(STORED_VALUE_BYTES_MAX) : undefined;
   if (!Number.isFinite(writtenAt)) throw new MalformedError('a time is not a number');
-  return { dot, value, contentType, writtenBy, writtenAt, writeId, seen, ...extras };
+  const sibling: { -readonly [K in keyof StoredSibling]: StoredSibling[K] } = {
+    dot,
+    value,
+    contentType,
+    writtenBy,
+    writtenAt,
+    writeId,
+    seen,
+  };
+  if (stamp !== undefined) sibling.stamp = stamp;
+  if (replaced !== undefined) sibling.replaced = replaced;
+  return sibling;
 }
 
 function writeReplaced(writer: ByteWriter, replaced: readonly ReplacedWrite[]): void {
@@ -171,15 +186,6 @@ function writeReplaced(writer: ByteWriter, replaced: readonly ReplacedWrite[]): 
     writer.raw(tag);
     writeDot(writer, dot);
   }
-}
-
-function readExtras(reader: ByteReader): Pick<StoredSibling, 'stamp' | 'replaced'> {
-  const extras = reader.u8();
-  if (extras > (HAS_STAMP | HAS_REPLACED)) throw new MalformedError('a sibling has unknown parts');
-  return {
-    ...((extras & HAS_STAMP) !== 0 && { stamp: reader.varint(STAMP_MAX) }),
-    ...((extras & HAS_REPLACED) !== 0 && { replaced: readReplaced(reader) }),
-  };
 }
 
 function readReplaced(reader: ByteReader): readonly ReplacedWrite[] {

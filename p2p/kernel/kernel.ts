@@ -187,7 +187,7 @@ export class Kernel {
     this.#request += 1;
     const id = this.#request;
     this.#requests.set(id, { to, lane, message, done: this.reservations.bound(done), sentMs: this.now.nowMs });
-    if (this.#peers.maySend(message) && this.#peers.isConnected(to)) this.send(to, lane, { ...message, id });
+    if (this.#peers.maySend(message) && this.#peers.isConnected(to)) this.#outbox.send(to, lane, { ...message, id });
     else this.after(0, () => this.#lose(id));
     return id;
   }

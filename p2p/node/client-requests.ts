@@ -323,7 +323,9 @@ export class ClientRequests {
     }
     const request: PutRequest = {
       ref,
-      ...seen,
+      seen: seen.seen,
+      seenStamp: seen.seenStamp,
+      seenWrites: seen.seenWrites,
       value: command.value,
       contentType: command.contentType,
       w,

@@ -28,6 +28,7 @@ export function chooseTargets(
     .map((member): Target => ({ member, role: 'primary', standsFor: undefined }));
   if (!sloppy) return primaries;
   const unhealthy = list.primaries.filter((member) => liveness(member) !== 'alive');
+  if (unhealthy.length === 0) return primaries;
   const healthyFallbacks = list.fallbacks.filter((member) => liveness(member) === 'alive');
   const fallbacks = healthyFallbacks
     .slice(0, unhealthy.length)

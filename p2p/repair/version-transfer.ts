@@ -105,7 +105,7 @@ export class VersionTransfer {
 
   /** Handles a write that delivered a new key, or a state that follows missed writes. */
   arrived(ref: KeyRef, object: KeyObject, isNew: boolean): void {
-    if (this.#waiting.size >= WAITING_MAX || !this.#isOurs(ref) || !this.mayHavePast(ref, object)) return;
+    if (this.#waiting.size >= WAITING_MAX || !this.mayHavePast(ref, object) || !this.#isOurs(ref)) return;
     // A key whose contexts show no history may still have one on its former owners.
     if (hasPast(object) || this.#owesKey(ref))
       this.#wait({ ref, seen: seenBy(object), isNew, from: undefined, done: () => undefined });

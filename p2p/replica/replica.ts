@@ -487,10 +487,12 @@ function joined(before: KeyObject, incoming: KeyObject): Pick<Change, 'object' |
 
 /** Sizes of the objects, hints and earlier versions that a batch adds to the disk. */
 function sizesOf(batch: readonly Mutation[], { earlier = [], late = [] }: Change): readonly number[] {
-  const objects = batch.flatMap((mutation) =>
-    mutation.kind === 'object' || mutation.kind === 'hint' ? mutation.object.length : [],
-  );
-  return [...objects, ...earlier.map(({ sibling }) => sibling.length), ...late.map(({ value }) => value?.length ?? 0)];
+  const sizes: number[] = [];
+  for (const mutation of batch)
+    if (mutation.kind === 'object' || mutation.kind === 'hint') sizes.push(mutation.object.length);
+  for (const { sibling } of earlier) sizes.push(sibling.length);
+  for (const { value } of late) sizes.push(value?.length ?? 0);
+  return sizes;
 }
 
 /** Recounts a damaged record's leaf, because its contribution to the leaf and the counts is unknown. */

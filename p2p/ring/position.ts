@@ -39,7 +39,8 @@ export function keyRef(bucket: BucketName, key: string, partitions: number): Key
   const before = known.get(id);
   if (before?.partitions === partitions) return before.ref;
   const position = hashPosition(id);
-  const ref: KeyRef = { bucket, key, id, position, ...arcOf(position, partitions) };
+  const { partition, leaf } = arcOf(position, partitions);
+  const ref: KeyRef = { bucket, key, id, position, partition, leaf };
   if (known.size >= KNOWN_MAX) known.clear();
   known.set(id, { ref, partitions });
   return ref;

@@ -84,10 +84,10 @@ const keyMessages = {
   replicate: request(
     3,
     { id, bucket, key, object, standsFor: optional(member), asPrimary: flag, readEpoch },
-    ({ object, standsFor, asPrimary }) => ({
-      ...foreground(object.length),
-      account: asPrimary || standsFor !== undefined ? 'people' : 'upkeep',
-    }),
+    ({ object, standsFor, asPrimary }) => 
+      asPrimary || standsFor !== undefined
+        ? foreground(object.length)
+        : { ...foreground(object.length), account: 'upkeep' },
   ),
   /**
    * `durable` is false if the object was not stored. `notOwner` means that the receiver is not the primary it was

@@ -98,7 +98,8 @@ export class PutCoordinator {
       });
       return;
     }
-    const request = { ...asked, timeoutMs: Math.min(asked.timeoutMs, this.#kernel.config.requestTimeoutMaxMs) };
+    const { requestTimeoutMaxMs } = this.#kernel.config;
+    const request = asked.timeoutMs <= requestTimeoutMaxMs ? asked : { ...asked, timeoutMs: requestTimeoutMaxMs };
     const targets = this.#targetsOf(request);
     const { primaries } = this.#team.preferenceList(request.ref);
     const put: Put = {
@@ -191,7 +192,7 @@ export class PutCoordinator {
     const make = isLatestOnly ? writeLatest : write;
     const written = make(before, request.seen, sibling, {
       tokenWrites: request.seenWrites,
-      ...(imported && { writerSaw: imported.seen }),
+      writerSaw: imported?.seen ?? request.seen,
     });
     put.context = written.context;
     put.writes = this.#writesWith(put, written.object, dot);
@@ -393,6 +394,7 @@ export class PutCoordinator {
     // An object read before tombstone collection may contain a deleted value, so store no hint. Anti-entropy delivers
     // the current state instead.
     if (object === undefined || !isKeptHere || this.#fencing.epoch.isBefore(put.readEpoch)) return;
+    if (put.pending.size === 0 && put.tally.unanswered().length === 0) return;
     const others = put.tally.answered().filter(({ member }) => member !== this.#team.self);
     const covered = new Set(others.map(({ standsFor }) => standsFor));
     const missed = put.tally
@@ -413,17 +415,17 @@ export class PutCoordinator {
 
   /** The offline primaries without another fallback, whose hints this device stores. */
   #hintTargets(put: Put): readonly MemberId[] {
+    const offline = this.#team
+      .preferenceList(put.request.ref)
+      .primaries.filter((member) => this.#team.liveness(member) !== 'alive');
+    if (offline.length === 0) return offline;
     const stoodFor = new Set(
       put.tally
         .outstanding()
         .filter(({ member }) => member !== this.#team.self)
         .map(({ standsFor }) => standsFor),
     );
-    const targets = this.#team
-      .preferenceList(put.request.ref)
-      .primaries.filter(
-        (member) => member !== this.#team.self && this.#team.liveness(member) !== 'alive' && !stoodFor.has(member),
-      );
+    const targets = offline.filter((member) => !stoodFor.has(member));
     const hinted = this.#toHint(put, targets);
     for (const target of hinted) put.hinted.add(target);
     return hinted;

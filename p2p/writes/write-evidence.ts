@@ -4,7 +4,6 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Put } from './put.ts';
 
 export function evidenceOf({ request, tally, next, primaries }: Put, team: TeamState): WriteEvidence {
-  const silent = new Set(tally.outstanding().map(({ member }) => member));
   return {
     bucket: request.ref.bucket,
     key: request.ref.key,
@@ -23,7 +22,7 @@ export function evidenceOf({ request, tally, next, primaries }: Put, team: TeamS
       .filter((member) => !tally.hasAnswered(member))
       .map((member) => ({
         member,
-        reason: !tally.has(member) ? 'not asked' : silent.has(member) ? 'no answer yet' : 'failed',
+        reason: !tally.has(member) ? 'not asked' : tally.isOutstanding(member) ? 'no answer yet' : 'failed',
       })),
     ...(next !== undefined && { nextOwners: { needed: next.needed, acks: next.acks } }),
   };

@@ -60,7 +60,12 @@ export function leavesRange(partition: PartitionId, { first, last }: LeafSpan): 
 }
 
 export function leafRowKey(partition: PartitionId, bucket: BucketName, leaf: number): Buffer {
-  return Buffer.concat([partitionPrefix('l', partition), Buffer.from(`${bucket}\0`), Buffer.of(leaf)]);
+  const key = Buffer.allocUnsafe(LEAF_ROW_HEADER_BYTES + Buffer.byteLength(bucket) + 2);
+  key[0] = 0x6c;
+  key.writeUInt16BE(partition, 1);
+  key.write(bucket, LEAF_ROW_HEADER_BYTES);
+  key.writeUInt16BE(leaf, key.length - 2);
+  return key;
 }
 
 /** Parses a key from `leafRowsRange`. */

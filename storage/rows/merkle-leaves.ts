@@ -5,7 +5,7 @@
  * A leaf is the XOR of one 8-byte digest per key, so a write updates it in O(1). A partition is loaded before its first
  * update. From then on the cache is authoritative, and each update writes the leaf's row in the same batch.
  *
- * A group updates copies that take effect once it is durable, so a failed group changes nothing.
+ * A group's changes take effect once it is durable, so a failed group changes nothing.
  */
 import type { BucketLeaves } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
@@ -18,7 +18,7 @@ const LEAVES_BYTES = LEAVES_PER_PARTITION * LEAF_BYTES;
 /** Limits the cache to 64 MiB. Beyond that, the oldest partitions are evicted. */
 const BUCKETS_KEPT_MAX = (64 * 1024 * 1024) / LEAVES_BYTES;
 
-type Buckets = ReadonlyMap<BucketName, Uint8Array>;
+type Buckets = Map<BucketName, Uint8Array>;
 
 /** A value to XOR into a leaf. */
 export interface LeafDelta {
@@ -93,7 +93,17 @@ export class MerkleLeaves {
   }
 
   accept(draft: LeavesDraft): void {
-    for (const [partition, buckets] of draft.partitions) this.#keep(partition, buckets);
+    for (const { partition, bucket, leaf, value } of draft.changes()) {
+      const buckets = this.#loaded.get(partition);
+      // A partition that was dropped from the cache is loaded again from its rows.
+      if (buckets === undefined) continue;
+      let leaves = buckets.get(bucket);
+      if (leaves === undefined) {
+        buckets.set(bucket, (leaves = new Uint8Array(LEAVES_BYTES)));
+        this.#kept += 1;
+      }
+      leaves.set(value, leaf * LEAF_BYTES);
+    }
   }
 
   clear(): void {
@@ -107,10 +117,17 @@ export class MerkleLeaves {
   }
 }
 
+/** The new value of a leaf. */
+interface ChangedLeaf {
+  readonly partition: PartitionId;
+  readonly bucket: BucketName;
+  readonly leaf: number;
+  readonly value: Uint8Array;
+}
+
 export class LeavesDraft {
-  readonly partitions = new Map<PartitionId, Map<BucketName, Uint8Array>>();
-  readonly #changed = new Map<string, Omit<LeafDelta, 'delta'>>();
-  readonly #copied = new Set<Uint8Array>();
+  /** By partition and leaf. Each list has one entry for each bucket. */
+  readonly #changed = new Map<number, ChangedLeaf[]>();
   readonly #loaded: ReadonlyMap<PartitionId, Buckets>;
 
   constructor(loaded: ReadonlyMap<PartitionId, Buckets>) {
@@ -118,37 +135,35 @@ export class LeavesDraft {
   }
 
   fold(partition: PartitionId, bucket: BucketName, leaf: number, delta: Uint8Array): void {
-    xorInto(this.#copy(partition, bucket), leaf * LEAF_BYTES, delta);
-    this.#changed.set(`${partition}/${leaf}/${bucket}`, { partition, bucket, leaf });
+    const place = partition * LEAVES_PER_PARTITION + leaf;
+    const others = this.#changed.get(place) ?? [];
+    let changed = others.find((other) => other.bucket === bucket);
+    if (changed === undefined) {
+      changed = { partition, bucket, leaf, value: this.#stored(partition, bucket, leaf) };
+      others.push(changed);
+      this.#changed.set(place, others);
+    }
+    xorInto(changed.value, 0, delta);
+  }
+
+  changes(): readonly ChangedLeaf[] {
+    const all: ChangedLeaf[] = [];
+    for (const changed of this.#changed.values()) all.push(...changed);
+    return all;
   }
 
   /** An empty leaf has no row. */
   operations(): Operation[] {
-    return [...this.#changed.values()].map(({ partition, bucket, leaf }) => {
-      const row = this.#copy(partition, bucket).subarray(leaf * LEAF_BYTES, (leaf + 1) * LEAF_BYTES);
+    return this.changes().map(({ partition, bucket, leaf, value }) => {
       const key = leafRowKey(partition, bucket, leaf);
-      return isZero(row) ? deleteOperation(key) : putOperation(key, row);
+      return isZero(value) ? deleteOperation(key) : putOperation(key, value);
     });
   }
 
-  #copy(partition: PartitionId, bucket: BucketName): Uint8Array {
-    const buckets = this.#bucketsOf(partition);
-    const known = buckets.get(bucket);
-    if (known !== undefined && this.#copied.has(known)) return known;
-    const copy = known?.slice() ?? new Uint8Array(LEAVES_BYTES);
-    buckets.set(bucket, copy);
-    this.#copied.add(copy);
-    return copy;
-  }
-
-  #bucketsOf(partition: PartitionId): Map<BucketName, Uint8Array> {
-    const known = this.partitions.get(partition);
-    if (known !== undefined) return known;
+  #stored(partition: PartitionId, bucket: BucketName, leaf: number): Uint8Array {
     const loaded = this.#loaded.get(partition);
     if (loaded === undefined) throw new Error(`leaves of partition ${partition} are not loaded`);
-    const copy = new Map(loaded);
-    this.partitions.set(partition, copy);
-    return copy;
+    return loaded.get(bucket)?.slice(leaf * LEAF_BYTES, (leaf + 1) * LEAF_BYTES) ?? new Uint8Array(LEAF_BYTES);
   }
 }
 
