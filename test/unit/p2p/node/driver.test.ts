@@ -4,23 +4,17 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { systemClock, systemRandom } from '../../../../main/engine/system-ports.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
-import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
-import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
-import { foundTeam } from '../../../../p2p/membership/team.ts';
-import { Driver } from '../../../../p2p/node/driver.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import { decodeMessage, encodeMessage } from '../../../../p2p/wire/codec.ts';
 import type { Transport } from '../../../../p2p/ports.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 import { openStore } from '../../../../storage/index.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { PARTITIONS, startDriver } from './real-driver.ts';
 
-const PARTITIONS = 32;
 const REF = keyRef('b', 'k', PARTITIONS);
 
 test('AE-8 a store without file handles does not lose its records', async () => {
@@ -38,41 +32,7 @@ test('AE-8 a store without file handles does not lose its records', async () => 
       return Object.assign(level, { getSync: failing });
     },
   });
-  const team = foundTeam({ name: 'x', partitions: PARTITIONS, founder: 'ada', nonce: new Uint8Array(16) });
-  const record = (member: string) =>
-    signRecord(
-      {
-        member,
-        incarnation: 1,
-        status: 'up',
-        name: member,
-        machine: member,
-        zone: undefined,
-        weight: 1,
-        addresses: [],
-        admission: admitMember(team, fakeSigner('ada'), member, 0),
-      },
-      fakeSigner(member),
-    );
-  const clock = systemClock();
-  const driver = await Driver.start({
-    team,
-    store,
-    clock,
-    random: systemRandom(),
-    signer: fakeSigner('ada'),
-    config: DEFAULT_CONFIG,
-    setAside: () => undefined,
-    profile: {
-      name: 'ada',
-      machine: 'ada',
-      zone: undefined,
-      weight: 1,
-      admission: admitMember(team, fakeSigner('ada'), 'ada', 0),
-      firstStatus: 'up',
-      introduced: [record('ada'), record('ben')],
-    },
-  });
+  const { driver, clock } = await startDriver(store, ['ben']);
   let receive: (from: string, frame: Uint8Array) => void = () => undefined;
   let told: (message: Message) => void = () => undefined;
   const transport: Transport = {

@@ -1,9 +1,11 @@
 /** QP-14: per-peer resource limits. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { EMPTY_OBJECT } from '../../../../p2p/causality/key-object.ts';
+import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
-import type { Message } from '../../../../p2p/wire/message.ts';
+import type { KeyMessage, Message } from '../../../../p2p/wire/message.ts';
 import { testNode } from './test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 1_000 };
@@ -29,7 +31,7 @@ function ask(node: Node, from: string, message: Message): readonly Effect[] {
   return node.step({ kind: 'message', from, message }, NOW);
 }
 
-function read(id: number): Message {
+function read(id: number): KeyMessage {
   return { kind: 'read', id, bucket: 'b', key: `k${id}`, digest: false, asPrimary: false };
 }
 
@@ -184,4 +186,14 @@ test('QP-20 only scans are delayed during foreground activity', () => {
     ['cleo read-reply'],
   );
   assert.equal(look(3, 1_300).length, 1, 'some time after the last of them');
+});
+
+test('AC-25 the writes in a batch message do not wait with its reads for the response budget', () => {
+  const node = started({ peerBytesMax: 1024 * 1024 });
+  const keysRead = (effects: readonly Effect[]): readonly string[] =>
+    effects.flatMap((effect) => (effect.kind === 'read' ? effect.ref.key : []));
+  assert.deepEqual(keysRead(ask(node, 'ben', { kind: 'batch', messages: [read(1), read(2)] })), ['k1', 'k2']);
+  const write = { id: 4, bucket: 'b', key: 'written', standsFor: undefined, asPrimary: true, readEpoch: 0 };
+  const messages: readonly KeyMessage[] = [read(3), { kind: 'replicate', ...write, object: encodeObject(EMPTY_OBJECT) }];
+  assert.deepEqual(keysRead(ask(node, 'ben', { kind: 'batch', messages })), ['written']);
 });
