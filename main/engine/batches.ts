@@ -1,5 +1,5 @@
 /** Lets code that is written for one key form batches, when it runs for many keys at once. */
-import { type Command, isKeyCommand, PARTS_BUCKET } from '../../p2p/index.ts';
+import { type Command, isKeyCommand, type KeyCommand, PARTS_BUCKET } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 
 /**
@@ -11,7 +11,8 @@ import type { Engine } from './engine.ts';
  */
 export function inBatches<Executor extends Pick<Engine, 'execute'>>(engine: Executor): Executor {
   const batch = Symbol('batch');
+  const marked = (command: KeyCommand): KeyCommand => ({ ...command, batch });
   const execute = (command: Command): ReturnType<Engine['execute']> =>
-    engine.execute(isKeyCommand(command) && command.bucket !== PARTS_BUCKET ? { ...command, batch } : command);
+    engine.execute(isKeyCommand(command) && command.bucket !== PARTS_BUCKET ? marked(command) : command);
   return { ...engine, execute };
 }

@@ -84,7 +84,7 @@ const keyMessages = {
   replicate: request(
     3,
     { id, bucket, key, object, standsFor: optional(member), asPrimary: flag, readEpoch },
-    ({ object, standsFor, asPrimary }) => 
+    ({ object, standsFor, asPrimary }) =>
       asPrimary || standsFor !== undefined
         ? foreground(object.length)
         : { ...foreground(object.length), account: 'upkeep' },

@@ -194,6 +194,9 @@ test('AC-25 the writes in a batch message do not wait with its reads for the res
     effects.flatMap((effect) => (effect.kind === 'read' ? effect.ref.key : []));
   assert.deepEqual(keysRead(ask(node, 'ben', { kind: 'batch', messages: [read(1), read(2)] })), ['k1', 'k2']);
   const write = { id: 4, bucket: 'b', key: 'written', standsFor: undefined, asPrimary: true, readEpoch: 0 };
-  const messages: readonly KeyMessage[] = [read(3), { kind: 'replicate', ...write, object: encodeObject(EMPTY_OBJECT) }];
+  const messages: readonly KeyMessage[] = [
+    read(3),
+    { kind: 'replicate', ...write, object: encodeObject(EMPTY_OBJECT) },
+  ];
   assert.deepEqual(keysRead(ask(node, 'ben', { kind: 'batch', messages })), ['written']);
 });

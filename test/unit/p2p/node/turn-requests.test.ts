@@ -41,7 +41,9 @@ test('AC-24 single requests of one turn make one commit', async (context) => {
   const commit = context.mock.method(store, 'commit');
   const outcomes = await Promise.all(keys(40).map((key) => engine.execute(put(key))));
   assert.deepEqual(new Set(outcomes.map(({ kind }) => kind)), new Set(['written']));
-  const objects = commit.mock.calls.map(({ arguments: [batch] }) => batch.filter(({ kind }) => kind === 'object').length);
+  const objects = commit.mock.calls.map(
+    ({ arguments: [batch] }) => batch.filter(({ kind }) => kind === 'object').length,
+  );
   assert.deepEqual(
     objects.filter((count) => count > 0),
     [40],
