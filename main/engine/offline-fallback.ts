@@ -12,10 +12,12 @@ import type { Engine } from './engine.ts';
 
 /** Runs a write according to its `fallback` option. Both attempts share a write id, so they cannot become siblings. */
 export function withFallback<Options extends WriteOptions, T>(
-  { fallback, ...options }: Options,
+  params: Options,
   write: (options: Omit<Options, 'fallback'>) => Promise<T>,
 ): Promise<T> {
-  if (fallback !== true) return write(options);
+  if (params.fallback === undefined) return write(params);
+  const { fallback, ...options } = params;
+  if (!fallback) return write(options);
   const identified = { writeId: randomUUID(), ...options };
   return orWithoutQuorum(
     () => write(identified),

@@ -68,8 +68,10 @@ export async function execute<K extends Outcome['kind']>(
   return expect(await engine.execute(command), kind);
 }
 
-export function readKey(engine: Engine, { here: isHere = false, ...params }: Params<'get'>): Promise<ReadOutcome> {
-  return execute(engine, { kind: 'get', ...params, isHere }, 'read');
+export function readKey(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
+  const { here: isHere, ...others } = params;
+  return execute(engine, { kind: 'get', isHere, ...others }, 'read');
 }
 
 function isKind<K extends Outcome['kind']>(
@@ -146,12 +148,18 @@ export function toHistoryResult(outcome: HistoryOutcome, whoIs: WhoIs): HistoryR
   };
 }
 
+type ShownValue = Pick<Sibling, 'value' | 'encoding' | 'text'>;
+
+const NO_VALUE: ShownValue = { value: null, encoding: 'utf8' };
+
 function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Sibling {
   const { value, contentType, dot, writtenBy, writtenAt, origin, at } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
+  const shown = value === undefined ? NO_VALUE : shownValue(value, contentType);
   return {
-    ...(value === undefined ? { value: null, encoding: 'utf8' as const } : shownValue(value, contentType)),
+    value: shown.value,
+    encoding: shown.encoding,
     contentType: value === undefined ? '' : contentType,
     deleted: value === undefined,
     dot,
@@ -159,13 +167,14 @@ function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Si
     writtenByName: name,
     writtenByPerson: person,
     writtenAt: toIso(writtenAt),
+    ...(shown.text && { text: shown.text }),
     ...(origin && { origin }),
     ...(at && { at }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }
 
-function shownValue(bytes: Uint8Array, contentType: string): Pick<Sibling, 'value' | 'encoding' | 'text'> {
+function shownValue(bytes: Uint8Array, contentType: string): ShownValue {
   const shown = encodeValue(bytes);
   // Latin text in UTF-16 is also valid UTF-8, with a zero byte beside each letter.
   if (shown.encoding === 'utf8' && !shown.value.includes('\0')) return shown;
@@ -318,10 +327,22 @@ export function toApiEvent(notice: Notice): ApiEvent {
   }
 }
 
+/** The range of `Date`. */
+const DATE_MS_MAX = 8.64e15;
+/** Every write formats a time, and `toISOString` is slow, so the text up to the seconds is kept. */
+let lastMinute = { startMs: 0, text: '1970-01-01T00:00:' };
+
 /** Formats a time as ISO 8601. A peer may send any number, so an out-of-range time becomes the epoch. */
 export function toIso(wallMs: number): string {
-  const date = new Date(wallMs);
-  return Number.isNaN(date.getTime()) ? new Date(0).toISOString() : date.toISOString();
+  const ms = Math.trunc(wallMs) - lastMinute.startMs;
+  if (ms >= 0 && ms < 60_000) {
+    const digits = String(ms).padStart(5, '0');
+    return `${lastMinute.text}${digits.slice(0, 2)}.${digits.slice(2)}Z`;
+  }
+  const date = new Date(Math.abs(wallMs) < DATE_MS_MAX ? wallMs : 0);
+  const text = date.toISOString();
+  lastMinute = { startMs: Math.floor(date.getTime() / 60_000) * 60_000, text: text.slice(0, -'00.000Z'.length) };
+  return text;
 }
 
 /** An invite without its secret. Times are Unix milliseconds, or `null` if an earlier release did not store them. */

@@ -8,7 +8,6 @@ import { isWellFormed } from './names.ts';
 import type { Version } from '../shared/merge/versions.ts';
 import { t } from '../shared/messages/errors.ts';
 
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const PADDED_GROUP = /^[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=$/;
 const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
 
@@ -18,11 +17,9 @@ export const MOVED_TYPE = 'application/x.ringleaf-moved';
 
 /** Encodes valid UTF-8 as text, and anything else as base64. */
 export function encodeValue(bytes: Uint8Array): { readonly value: string; readonly encoding: Encoding } {
-  try {
-    return { value: decoder.decode(bytes), encoding: 'utf8' };
-  } catch {
-    return { value: Buffer.from(bytes).toString('base64'), encoding: 'base64' };
-  }
+  const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
+  return { value: buffer.toString(encoding), encoding };
 }
 
 /** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */

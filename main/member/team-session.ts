@@ -135,7 +135,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       (addresses) => membership.moved(addresses),
     ),
     keepRecords(init, membership),
-    engine.onNotice(() => leaveNetworkIfRemoved()),
+    engine.onNotice(({ kind }) => kind === 'members' && leaveNetworkIfRemoved()),
   ];
   const began = (host: RunningHost): void => membership.attach(host.transport, host.addresses());
   // Peers reject a removed member, so it needs no network.

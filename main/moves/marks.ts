@@ -94,6 +94,12 @@ export function departuresIn(context: CausalContext): readonly string[] {
   return marksIn(context, DEPARTURE).map(([id]) => id);
 }
 
+/** Includes the questions that were answered. Cheap enough for every read. */
+export function hasQuestions({ upper }: CausalContext): boolean {
+  for (const actor of upper.keys()) if (actor.startsWith(QUESTION)) return true;
+  return false;
+}
+
 export function openQuestionsIn(context: CausalContext): readonly MoveRef[] {
   return marksIn(context, QUESTION)
     .map(([name]) => refOf(name))

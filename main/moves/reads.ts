@@ -6,9 +6,10 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../engine/outcomes.ts';
 import { hasMovements } from '../formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
-import { contextOf } from './marks.ts';
+import { contextOf, hasQuestions } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { movedTo, otherTitleOf, trailOf } from './trail.ts';
+import { isDeparture } from './writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
@@ -40,6 +41,7 @@ export async function withCounts(engine: Engine, { bucket, key }: KeyName, read:
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
 export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadResult> {
+  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past))) return toReadResult(read, whoIn(engine));
   const [ports, name] = [movePortsOf(engine), { bucket, key }];
   const [to, otherTitle] = await Promise.all(
     [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),

@@ -87,7 +87,7 @@ async function putOne(
       item.contentType === undefined
         ? (typeOfName(key, isFile ? undefined : value) ?? DEFAULT_CONTENT_TYPE)
         : toContentType(item.contentType);
-    const write = { ...options, key, contentType, ...identityOf(item) };
+    const write = { key, contentType, ...options, ...identityOf(item) };
     if (!isFile) return toWritten(item.key, await writeKey(host, write, value));
     const manifest = await host.session.files.uploads.store(
       {
@@ -159,7 +159,7 @@ async function getAll(
 
 async function getOne(engine: Engine, options: InBucket<ReadOptions>, key: string): Promise<BatchRead | BatchFailure> {
   try {
-    const params = { ...options, key: toKey(key) };
+    const params = { key: toKey(key), ...options };
     const result = await withMoves(engine, params, await readCounted(engine, params));
     const missing = missingKey(result);
     if (missing !== undefined) return { key, status: 404, ...missing };

@@ -82,10 +82,13 @@ export class Follower {
 
   changed(bucket: string, key: string): void {
     this.#changes += 1;
+    if (this.#changed.size >= CHANGED_MAX) {
+      this.#isBehind = true;
+      return;
+    }
     // `keyRef` is cheap here, because the write has just computed it for the same key.
     const ref = keyRef(bucket, key, this.#init.partitions);
-    if (this.#changed.size < CHANGED_MAX) this.#changed.set(ref.id, ref);
-    else this.#isBehind = true;
+    this.#changed.set(ref.id, ref);
   }
 
   /** Indexes pending changes now, for a query. @returns whether the index is up to date. */

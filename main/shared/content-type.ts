@@ -69,7 +69,8 @@ export function jsonErrorOf(text: string): string | null {
 }
 
 export function essenceOf(contentType: string): string {
-  return (contentType.split(';')[0] ?? '').trim().toLowerCase();
+  const end = contentType.indexOf(';');
+  return (end < 0 ? contentType : contentType.slice(0, end)).trim().toLowerCase();
 }
 
 /** Whether a value of this type is a file rather than a note, checklist or record. */

@@ -58,8 +58,8 @@ export function withLocalCopies(init: OfflineInit): Engine {
 /** Programs store untyped bytes under any key, so those count as a file only under a name with an extension. */
 function isFileValue(key: string, contentType: string): boolean {
   if (isFileType(contentType)) return true;
-  if (contentType === '' || !isFile(contentType)) return false;
-  return essenceOf(contentType) !== 'application/octet-stream' || /\.[a-z]\w{0,7}$/i.test(key);
+  if (essenceOf(contentType) === 'application/octet-stream') return /\.[a-z]\w{0,7}$/i.test(key);
+  return contentType !== '' && isFile(contentType);
 }
 
 function wantsCopy(
