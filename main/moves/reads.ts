@@ -41,7 +41,8 @@ export async function withCounts(engine: Engine, { bucket, key }: KeyName, read:
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
 export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadResult> {
-  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past))) return toReadResult(read, whoIn(engine));
+  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
+    return toReadResult(read, whoIn(engine));
   const [ports, name] = [movePortsOf(engine), { bucket, key }];
   const [to, otherTitle] = await Promise.all(
     [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
