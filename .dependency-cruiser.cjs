@@ -32,7 +32,7 @@ const LAYERS = {
     ['editing'],
     ['api'],
     ['member'],
-    ['cli'],
+    ['cli', 'client'],
     ['desktop'],
     ['scripts'],
   ],

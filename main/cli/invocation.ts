@@ -1,6 +1,6 @@
 /** Parses a command's arguments and options. */
 import { parseArgs } from 'node:util';
-import { dataDirOf } from '../device/data-dir-name.ts';
+import { memberDataDir } from '../device/data-dir-name.ts';
 import { CliError } from './exit-codes.ts';
 import { closestOption, type CommandName } from './help.ts';
 import { memberClient, type MemberClient } from './member-client.ts';
@@ -48,7 +48,7 @@ const LIKE_OPTION = /^--?[a-z][\w-]*(?:=|$)/i;
 /** @throws CliError (exit 1). */
 export function invocationOf(command: CommandName, argv: readonly string[], env: NodeJS.ProcessEnv): Invocation {
   const { values, positionals } = parse(command, argv);
-  const dataDir = dataDirOf(values['data-dir'] ?? (env['RINGLEAF_DATA_DIR'] || undefined), env);
+  const dataDir = memberDataDir(values['data-dir'], env);
   const option = (name: OptionName): string | undefined => {
     // An empty value usually comes from an unset shell variable.
     if (values[name] === '' && (name === 'file' || name === 'from')) throw new CliError(1, `--${name} is empty`);

@@ -1,11 +1,12 @@
 /** The data folder and the files beside the store, such as the HTTP token and the command line's socket. */
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { join, win32 } from 'node:path';
+import { join } from 'node:path';
 import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { StartError } from '../engine/start-error.ts';
+import { socketPath } from './data-dir-name.ts';
 
 /** The active store. Archived stores have a suffix. */
 export const STORE_DIR = 'store';
@@ -13,8 +14,6 @@ const HTTP_PORT_FILE = 'http-port';
 const PHONES_FILE = 'phones.json';
 const PORT_MAX = 65_535;
 const TOKEN = /^[0-9a-f]{64}$/;
-/** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */
-const SOCKET_PATH_BYTES_MAX = 103;
 
 export async function makeDataDir(dataDir: string): Promise<void> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 });
@@ -62,22 +61,6 @@ export function readPhones(dataDir: string): Promise<Uint8Array | undefined> {
 
 export async function savePhones(dataDir: string, bytes: Uint8Array): Promise<void> {
   await writeDurably(join(dataDir, PHONES_FILE), bytes);
-}
-
-/** The socket on which the member serves the command line, or `undefined` if the path is too long. */
-export function socketPath(dataDir: string): string | undefined {
-  if (process.platform === 'win32') return pipePath(dataDir);
-  const path = join(dataDir, 'ringleaf.sock');
-  return Buffer.byteLength(path) > SOCKET_PATH_BYTES_MAX ? undefined : path;
-}
-
-/**
- * Normalizes case and slashes, so that every spelling of a Windows folder maps to one pipe.
- * @param dataDir An absolute path.
- */
-export function pipePath(dataDir: string): string {
-  const folder = win32.resolve(dataDir).toLowerCase();
-  return `\\\\.\\pipe\\ringleaf-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`;
 }
 
 /**

@@ -22,9 +22,9 @@ import {
   makeDataDir,
   readPhones,
   removeStaleSocket,
-  socketPath,
   STORE_DIR,
 } from '../device/data-dir.ts';
+import { socketPath } from '../device/data-dir-name.ts';
 import type { Log, Parts } from '../engine/engine.ts';
 import { type KeySources, openersOf } from '../device/key-secrets.ts';
 import { stablePort } from '../device/listen-ports.ts';

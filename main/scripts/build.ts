@@ -4,11 +4,12 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { withLock } from './build-lock.ts';
+import { writeDeclarations } from './declarations.ts';
 import { packageCollector, writeThirdParty } from './licences.ts';
 
 /**
- * Builds `dist/renderer` and `dist/main`. A part whose sources are unchanged is skipped, so it is cheap to call this on
- * every start.
+ * Builds `dist/renderer`, `dist/main` and `dist/client`. A part whose sources are unchanged is skipped, so it is cheap
+ * to call this on every start.
  */
 export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
 
@@ -94,9 +95,19 @@ const PARTS: readonly Part[] = [
       if (existsSync(join(root, WINDOW_ICON))) cpSync(join(root, WINDOW_ICON), join(outDir, 'tray/window.png'));
     },
   },
+  {
+    name: 'client',
+    sources: ['main/client', 'main/contract', 'main/device/data-dir-name.ts', 'p2p/bounds.ts', 'package-lock.json'],
+    needs: 'main/client/index.ts',
+    build: async (root, outDir) => {
+      const folder = join(root, 'main');
+      await bundle({ format: 'es', entries: { index: 'client/index.ts' }, folder, outDir, packages: new Set() });
+      await writeDeclarations(folder, 'client/index.ts', join(outDir, 'types'));
+    },
+  },
 ];
 
-export type PartName = 'renderer' | 'main';
+export type PartName = 'renderer' | 'main' | 'client';
 
 export interface BuildOptions {
   readonly root?: string;
@@ -106,7 +117,7 @@ export interface BuildOptions {
 
 /** @returns the parts that were rebuilt. */
 export async function build(options: BuildOptions = {}): Promise<readonly PartName[]> {
-  const { root = PROJECT_ROOT, only = ['renderer', 'main'], force = false } = options;
+  const { root = PROJECT_ROOT, only = ['renderer', 'main', 'client'], force = false } = options;
   const dist = join(root, 'dist');
   mkdirSync(dist, { recursive: true });
   return await withLock(join(dist, '.build-lock'), async () => {

@@ -2,7 +2,7 @@
 import { access, constants, open, readFile, stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
-import { socketPath } from '../device/data-dir.ts';
+import { socketPath } from '../device/data-dir-name.ts';
 import { keyProtectedBy } from '../device/key-file.ts';
 import type { FolderFacts } from '../contract/doctor-facts.ts';
 import { folderFindings, placeFindings } from './folder-findings.ts';

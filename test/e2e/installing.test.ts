@@ -14,18 +14,20 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { provideNode } from '../provide/index.ts';
+import { checksTypes, resolvesFiles, runsCart } from './installed-client.ts';
 
 const run = promisify(execFile);
 const NODES = [20, 22, 24];
 const INSTALL_TIMEOUT_MS = 900_000;
 const PACKAGE_BYTES_MAX = 10_000_000;
+const CLIENT_BYTES_MAX = 40_000;
 /** Folders that a fresh clone does not have. */
 const NOT_CLONED = ['node_modules', 'dist', 'release', '.cache', '.git'];
 
 interface Packed {
   readonly filename: string;
   readonly unpackedSize: number;
-  readonly files: readonly { readonly path: string }[];
+  readonly files: readonly { readonly path: string; readonly size: number }[];
 }
 
 describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, () => {
@@ -33,6 +35,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   const checkout = join(folder, 'My Projects', 'ringleaf');
   const [oldest = 0] = NODES;
   let packed: Packed;
+  let consumer: string;
 
   before(() => {
     cpSync(PROJECT_ROOT, checkout, {
@@ -61,7 +64,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     });
     packed = (JSON.parse(stdout) as [Packed])[0];
     const known =
-      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/(index\.js|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
     assert.deepEqual(
       packed.files.filter(({ path }) => !known.test(path)),
       [],
@@ -70,9 +73,22 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   });
 
   test('CL-141 the tarball installs and runs on each Node version', async (t) => {
-    const elsewhere = await installed('from a file', join(folder, packed.filename));
+    consumer = await installed('from a file', join(folder, packed.filename));
     for (const major of NODES)
-      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(elsewhere, env)));
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(consumer, env)));
+  });
+
+  test('CN-1 the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => runsCart(consumer, env)));
+  });
+
+  test('CN-2 the client is small, has types for a strict project, and hides no file of the package', async () => {
+    const client = packed.files.filter(({ path }) => path.startsWith('dist/client/'));
+    const bytes = client.reduce((sum, { size }) => sum + size, 0);
+    assert.ok(bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
+    await checksTypes(consumer);
+    await resolvesFiles(consumer, await surroundings(oldest));
   });
 
   test('CL-141 the package installs from a git URL and runs', async () => {

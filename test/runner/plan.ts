@@ -166,6 +166,20 @@ export interface Shortening {
 
 /** Files of which `npm test` runs a part. */
 export const SHORTENED: Readonly<Record<string, Shortening>> = {
+  'test/cluster/client.test.ts': {
+    reason: 'without restarts and the largest batches',
+    only: [
+      'CN-3',
+      'CN-4',
+      'CN-5',
+      'CN-6',
+      'CN-8',
+      'whose answer is lost',
+      'CN-10',
+      'its own context',
+      'until it is aborted',
+    ],
+  },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/moves/moves.test.ts': {
     reason: 'the first 15 random seeds, and all regression seeds',

@@ -1,0 +1,116 @@
+/** Splits many keys into requests of the batch route, and retries the keys that fail transiently. */
+import { isUtf8 } from 'node:buffer';
+import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
+import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
+import type { Operation } from './connection.ts';
+import { failureOf, hasCode, isTransient, keyFailure } from './error-kinds.ts';
+import { RingleafError } from './error.ts';
+import type { Keys, Write } from './keys.ts';
+import type { ReadOptions, WriteOptions } from './types.ts';
+
+const LISTS = ['puts', 'deletes', 'gets'] as const;
+/** The route takes 16 MiB. The rest is for the names of the lists. */
+const BODY_BYTES_MAX = 16 * 1024 * 1024 - 64;
+const NO_ROUTE = 'The member runs a release without batches.';
+
+export interface Item {
+  readonly list: (typeof LISTS)[number];
+  readonly key: string;
+  readonly write?: Write;
+  /** The fields of the latest answer, or its error. */
+  answer?: object | RingleafError;
+}
+
+interface Encoded {
+  readonly item: Item;
+  readonly json: string;
+}
+
+/** Gives each item an answer. Once a request has used up its retries, later items get its error without being sent. */
+export async function sendAll<T>(
+  keys: Keys<T>,
+  items: readonly Item[],
+  options: ReadOptions & WriteOptions,
+  operation: Operation,
+): Promise<void> {
+  let outage: RingleafError | undefined;
+  for (const chunk of chunksOf(items.filter((item) => item.answer === undefined && !isFile(item)))) {
+    if (outage === undefined) {
+      const error = await sendChunk(keys, chunk, options, operation);
+      if (isTransient(error)) outage = error;
+    } else for (const { item } of chunk) item.answer = outage;
+  }
+  for (const item of items.filter(isFile)) {
+    item.answer = outage ?? (await keys.write(item.write, options, operation).catch(keyFailure));
+    if (isTransient(item.answer)) outage = item.answer;
+  }
+}
+
+/** A file may exceed the size of a batch, so it gets a request of its own. */
+function isFile(item: Item): item is Item & { readonly write: Write } {
+  return (item.write?.value?.length ?? 0) > VALUE_BYTES_MAX;
+}
+
+function* chunksOf(items: readonly Item[]): Generator<readonly Encoded[]> {
+  let chunk: Encoded[] = [];
+  let bytes = 0;
+  for (const item of items) {
+    const json = JSON.stringify(item.write === undefined ? item.key : fieldsOf(item.write));
+    const size = Buffer.byteLength(json) + 1;
+    if (chunk.length === BATCH_KEYS_MAX || (chunk.length > 0 && bytes + size > BODY_BYTES_MAX)) {
+      yield chunk;
+      [chunk, bytes] = [[], 0];
+    }
+    chunk.push({ item, json });
+    bytes += size;
+  }
+  if (chunk.length > 0) yield chunk;
+}
+
+function fieldsOf({ key, value, contentType, context, writeId }: Write): BatchPut | BatchDelete {
+  const fields = { key, writeId, ...(context !== '' && { context }) };
+  if (value === undefined) return fields;
+  const encoding = isUtf8(value) ? 'utf8' : 'base64';
+  return { ...fields, value: value.toString(encoding), encoding, contentType };
+}
+
+/** Gives each item an answer. Returns the error with which the last request failed as a whole, if it did. */
+async function sendChunk<T>(
+  { connection, bucket }: Keys<T>,
+  chunk: readonly Encoded[],
+  { w, r, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
+  operation: Operation,
+): Promise<RingleafError | undefined> {
+  const target = { path: ['buckets', bucket, 'batch'], query: { w, r, sloppy, timeoutMs, fallback } };
+  const backoff = operation.backoff();
+  for (let pending = chunk; ;) {
+    const lists = LISTS.map((list) => ({ list, sent: pending.filter(({ item }) => item.list === list) }));
+    const body = `{${lists.map(({ list, sent }) => `"${list}":[${sent.map(({ json }) => json).join()}]`).join()}}`;
+    const request = { ...target, method: 'POST', headers: { 'content-type': 'application/json' }, body } as const;
+    const answers = await backoff
+      .retry(() => connection.json<BatchResult>(request, operation.signal))
+      .catch(keyFailure);
+    operation.signal.throwIfAborted();
+    if (answers instanceof RingleafError) {
+      // This 404 is about the route. The gets must not report their keys as missing.
+      const error = answers.code === 'NOT_FOUND' ? new RingleafError('NEEDS_UPDATE', NO_ROUTE) : answers;
+      for (const { item } of pending) item.answer = error;
+      return error;
+    }
+    for (const { list, sent } of lists)
+      for (const [index, { item }] of sent.entries()) {
+        const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
+        item.answer = status < 400 ? fields : failureOf(status, fields);
+      }
+    const asked = pending.length;
+    pending = pending.filter(({ item }) => isTransient(item.answer) || isCutOff(item));
+    if (pending.length === 0) return undefined;
+    const continues = pending.length < asked && pending.some(({ item }) => isCutOff(item));
+    if (!continues && !(await backoff.pause(0))) return undefined;
+  }
+}
+
+/** The member refuses the remaining gets once its answer is full. */
+function isCutOff({ list, answer }: Item): boolean {
+  return list === 'gets' && hasCode(answer, 'VALUE_TOO_LARGE');
+}

@@ -1,0 +1,88 @@
+/** Runs the writes of a batch and then its reads, with the contexts and results of single calls. */
+import { sendAll, type Item } from './batch-requests.ts';
+import { beginWrite, idOf } from './calls.ts';
+import type { Operation } from './connection.ts';
+import type { Contexts, Use } from './contexts.ts';
+import { keyFailure } from './error-kinds.ts';
+import { absent, valueOf, withWriteId, writtenOf, type Found, type Keys } from './keys.ts';
+import type { Batch, BatchResults, GetOptions, Settled, WriteIdentity, WriteOptions, Written } from './types.ts';
+
+export interface BatchRun<T> {
+  readonly keys: Keys<T>;
+  readonly contexts: Contexts;
+  readonly options: GetOptions<T> & WriteOptions;
+  readonly operation: Operation;
+}
+
+type Wanted = WriteIdentity & { readonly key: string; readonly value: Buffer | undefined };
+
+export async function runBatch<T>(
+  run: BatchRun<T>,
+  { puts = [], deletes = [], gets = [] }: Batch<T>,
+): Promise<BatchResults<T>> {
+  // An invalid argument must fail the call before anything is written.
+  const ids = gets.map((key) => idOf(run.keys.bucket, key));
+  const written = await writeAll(run, [
+    ...puts.map((put) => ({ ...put, value: run.keys.codec.encode(put.value) })),
+    ...deletes.map((one) => ({ ...(typeof one === 'string' ? { key: one } : one), value: undefined })),
+  ]);
+  return {
+    puts: written.slice(0, puts.length),
+    deletes: written.slice(puts.length),
+    gets: await getAll(run, gets, ids),
+  };
+}
+
+async function writeAll<T>(
+  { keys, contexts, options, operation }: BatchRun<T>,
+  wanted: readonly Wanted[],
+): Promise<readonly Settled<Written>[]> {
+  const contentType = options.contentType ?? keys.codec.contentType;
+  const items: (Item & { readonly use?: Use })[] = [];
+  try {
+    for (const { key, value, ...identity } of wanted) {
+      const list = value === undefined ? 'deletes' : 'puts';
+      try {
+        items.push({ list, key, ...beginWrite(contexts, keys.bucket, { key, value, contentType }, identity) });
+      } catch (error) {
+        items.push({ list, key, answer: keyFailure(error) });
+      }
+    }
+    await sendAll(keys, items, options, operation);
+  } finally {
+    for (const { use, answer } of items) use?.end((answer as Partial<Written> | undefined)?.context);
+  }
+  return items.map(({ key, write, answer }) =>
+    answer instanceof Error
+      ? { key, ok: false, error: keyFailure(write ? withWriteId(answer, write) : answer) }
+      : { key, ok: true, ...writtenOf(answer as Written) },
+  );
+}
+
+async function getAll<T>(
+  { keys, contexts, options, operation }: BatchRun<T>,
+  names: readonly string[],
+  ids: readonly string[],
+): Promise<BatchResults<T>['gets']> {
+  const items = names.map((key): Item => ({ list: 'gets', key }));
+  const uses = new Map([...new Set(ids)].map((id) => [id, contexts.read(id)]));
+  const results: Settled<{ readonly value: T | undefined }>[] = [];
+  const seen = new Map<string | undefined, string>();
+  try {
+    await sendAll(keys, items, options, operation);
+    for (const [index, { key, answer }] of items.entries()) {
+      try {
+        const entry = await keys.entryOf(key, answer instanceof Error ? absent(answer) : (answer as Found), operation);
+        results.push({ key, ok: true, value: await valueOf(key, entry, options.resolve) });
+        seen.set(ids[index], entry.context);
+      } catch (error) {
+        operation.signal.throwIfAborted();
+        results.push({ key, ok: false, error: keyFailure(error) });
+      }
+    }
+    return results;
+  } finally {
+    // If the call fails, the caller sees none of the values.
+    for (const [id, use] of uses) use.end(results.length === items.length ? seen.get(id) : undefined);
+  }
+}

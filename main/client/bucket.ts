@@ -1,0 +1,73 @@
+/** The handle of a bucket. */
+import { runBatch } from './batch.ts';
+import { beginWrite, idOf } from './calls.ts';
+import type { Operation } from './connection.ts';
+import type { Contexts } from './contexts.ts';
+import { valueOf, type Keys } from './keys.ts';
+import { list } from './list.ts';
+import type { Turns } from './turns.ts';
+import type { Bucket, BucketOptions, WriteIdentity, WriteOptions, Written } from './types.ts';
+import { watch } from './watch.ts';
+
+export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, defaults: BucketOptions<T>): Bucket<T> {
+  const { connection, bucket, codec } = keys;
+
+  /** Runs a call. Its options override the bucket's, unless they are `undefined`. */
+  function call<O extends object, R>(given: O | undefined, work: (options: O, operation: Operation) => Promise<R>) {
+    const set = Object.entries(given ?? {}).filter(([, value]) => value !== undefined);
+    const options = { ...defaults, ...Object.fromEntries(set) } as O;
+    return connection.run(options, (operation) => work(options, operation));
+  }
+
+  async function write(
+    key: string,
+    value: Buffer | undefined,
+    options: WriteOptions & WriteIdentity,
+    operation: Operation,
+  ): Promise<Written> {
+    const contentType = options.contentType ?? codec.contentType;
+    const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
+    let written: Written | undefined;
+    try {
+      return (written = await keys.write(begun.write, options, operation));
+    } finally {
+      begun.use.end(written?.context);
+    }
+  }
+
+  return {
+    name: bucket,
+    get: (key, given) =>
+      call(given, async (options, operation) => {
+        const use = contexts.read(idOf(bucket, key));
+        let seen: string | undefined;
+        try {
+          const entry = await keys.read(key, options, operation);
+          const value = await valueOf(key, entry, options.resolve);
+          seen = entry.context;
+          return value;
+        } finally {
+          use.end(seen);
+        }
+      }),
+    read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
+    put: (key, value, given) =>
+      call(given, (options, operation) => write(key, codec.encode(value), options, operation)),
+    delete: (key, given) => call(given, (options, operation) => write(key, undefined, options, operation)),
+    update: (key, change, given) =>
+      call(given, (options, operation) =>
+        turns.run(idOf(bucket, key), operation.signal, async () => {
+          const entry = await keys.read(key, options, operation);
+          const value = await change(await valueOf(key, entry, options.resolve));
+          if (value === undefined) throw new TypeError('The function given to update returned no value.');
+          operation.signal.throwIfAborted();
+          await write(key, codec.encode(value), { ...options, context: entry.context }, operation);
+          return value;
+        }),
+      ),
+    batch: (batch, given) =>
+      call(given, (options, operation) => runBatch({ keys, contexts, options, operation }, batch)),
+    list: (options) => list(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    watch: (options = {}) => watch(connection, bucket, options),
+  };
+}

@@ -1,0 +1,30 @@
+/** Starts a read or a write for the caller: checks its arguments, and takes its context from the memory. */
+import { randomUUID } from 'node:crypto';
+import { checkText } from './codecs.ts';
+import type { Contexts, Use } from './contexts.ts';
+import { RingleafError } from './error.ts';
+import type { Write } from './keys.ts';
+import type { WriteIdentity } from './types.ts';
+
+/** Identifies a key as the member does, which normalizes names. @throws TypeError */
+export function idOf(bucket: string, key: string): string {
+  return `${bucket}\0${checkText(key, 'key')}`.normalize('NFC');
+}
+
+/**
+ * Fixes the context at the time of the call, so that a read that ends later cannot widen it.
+ * @throws RingleafError `CONTEXT_REQUIRED`.
+ */
+export function beginWrite(
+  contexts: Contexts,
+  bucket: string,
+  wanted: Pick<Write, 'key' | 'value' | 'contentType'>,
+  { context, writeId = randomUUID() }: WriteIdentity,
+): { readonly write: Write; readonly use: Use } {
+  const id = idOf(bucket, wanted.key);
+  const use = context === undefined ? contexts.write(id) : { ...contexts.writeApart(id), context };
+  if (wanted.value !== undefined || use.context !== '')
+    return { write: { ...wanted, context: use.context, writeId }, use };
+  use.end();
+  throw new RingleafError('CONTEXT_REQUIRED', `No version of "${wanted.key}" was read, so none can be deleted.`);
+}

@@ -1,0 +1,184 @@
+/** HTTP requests to one member, over a pool of connections. */
+import { setMaxListeners } from 'node:events';
+import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
+import type { Endpoint, Locate } from './endpoint.ts';
+import { failureOf } from './error-kinds.ts';
+import { RingleafError } from './error.ts';
+import { Backoff } from './retry.ts';
+import type { RetryOptions } from './types.ts';
+
+export interface Request {
+  readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  /** The segments after `/v1`. */
+  readonly path: readonly string[];
+  readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array | string;
+  /** The response has no end, so it must not occupy the pool. */
+  readonly isStream?: boolean;
+}
+
+/** One call of the client. Its signal aborts when the caller's does, or when the client is closed. */
+export interface Operation {
+  readonly signal: AbortSignal;
+  /** Starts a new series of attempts. */
+  backoff(): Backoff;
+  end(): void;
+}
+
+const SOCKETS_MAX = 64;
+/** Matches the member's limit, which fits a causal context. */
+const HEADER_BYTES_MAX = 80 * 1024;
+/** A member that sends nothing for this long, plus `timeoutMs`, is hung. A watch gets a heartbeat every 15 s. */
+const SILENCE_MS = 40_000;
+const RETRY_FOR_MS = 30_000;
+const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
+
+export class Connection {
+  readonly #agent = new Agent({ keepAlive: true, maxSockets: SOCKETS_MAX });
+  readonly #operations = new Set<AbortController>();
+  readonly #locate: Locate;
+  readonly #retryForMs: number;
+  #endpoint: Endpoint | undefined;
+  #isClosed = false;
+
+  constructor(locate: Locate, retryForMs = RETRY_FOR_MS) {
+    this.#locate = locate;
+    this.#retryForMs = retryForMs;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const operation of this.#operations) operation.abort(closed());
+    this.#agent.destroy();
+  }
+
+  begin({ signal, retryForMs = this.#retryForMs }: RetryOptions): Operation {
+    if (this.#isClosed) throw closed();
+    signal?.throwIfAborted();
+    const own = new AbortController();
+    const abort = (): void => own.abort(signal?.reason);
+    // Any number of calls may share a signal.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    signal?.addEventListener('abort', abort);
+    this.#operations.add(own);
+    return {
+      signal: own.signal,
+      backoff: () => new Backoff(retryForMs, own.signal),
+      end: () => {
+        signal?.removeEventListener('abort', abort);
+        this.#operations.delete(own);
+      },
+    };
+  }
+
+  async run<R>(options: RetryOptions, work: (operation: Operation) => Promise<R>): Promise<R> {
+    const operation = this.begin(options);
+    try {
+      return await work(operation);
+    } finally {
+      operation.end();
+    }
+  }
+
+  /** Makes one attempt and parses the response. */
+  async json<R>(request: Request, signal: AbortSignal): Promise<R> {
+    const body = await this.bytes(request, signal);
+    try {
+      return JSON.parse(body.toString()) as R;
+    } catch (cause) {
+      throw new RingleafError('BAD_RESPONSE', 'The response is not JSON.', { cause });
+    }
+  }
+
+  /** Makes one attempt and reads the response. */
+  async bytes(request: Request, signal: AbortSignal): Promise<Buffer> {
+    return this.#bodyOf(await this.open(request, signal), signal);
+  }
+
+  /** Makes one attempt. If the address is refused and has changed since, repeats it at the new one. */
+  async open(request: Request, signal: AbortSignal): Promise<IncomingMessage> {
+    const endpoint = (this.#endpoint ??= await untilAborted(this.#locate(), signal));
+    let response = await this.#send(endpoint, request, signal);
+    if (response.statusCode === 401) {
+      const refusal = await this.#failureOf(response, signal);
+      const current = (this.#endpoint = await untilAborted(this.#locate(), signal));
+      if (JSON.stringify(current) === JSON.stringify(endpoint)) throw refusal;
+      response = await this.#send(current, request, signal);
+    }
+    if ((response.statusCode ?? 0) >= 400) throw await this.#failureOf(response, signal);
+    return response;
+  }
+
+  #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {
+    const { method = 'GET', path, query = {}, headers, body, isStream } = request;
+    const given = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
+    const search = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
+    const sent = httpRequest({
+      ...endpoint.target,
+      method,
+      path: `/v1/${path.map(encodeURIComponent).join('/')}${search}`,
+      headers: { ...endpoint.headers, ...headers },
+      agent: isStream === true ? false : this.#agent,
+      maxHeaderSize: HEADER_BYTES_MAX,
+      timeout: SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0),
+      signal,
+    });
+    const response = new Promise<IncomingMessage>((resolve, reject) => {
+      sent.on('response', resolve).on('timeout', () => sent.destroy(new Error('no answer')));
+      sent.on('error', (error) => reject(signal.aborted ? signal.reason : this.#lost(error, endpoint.name)));
+      sent.end(body);
+    });
+    // A request that waits for a connection of the pool reports its abort only when it gets one.
+    return untilAborted(response, signal);
+  }
+
+  async #bodyOf(response: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
+    const chunks: Buffer[] = [];
+    try {
+      for await (const chunk of response) chunks.push(chunk as Buffer);
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.#lost(error as Error, 'the member');
+    }
+    return Buffer.concat(chunks);
+  }
+
+  async #failureOf(response: IncomingMessage, signal: AbortSignal): Promise<RingleafError> {
+    const text = (await this.#bodyOf(response, signal)).toString();
+    const retryAfterMs = 1_000 * Math.max(Number(response.headers['retry-after']), 0) || 0;
+    let body: unknown;
+    try {
+      body = JSON.parse(text);
+    } catch {
+      body = undefined;
+    }
+    return failureOf(response.statusCode ?? 0, body, retryAfterMs);
+  }
+
+  #lost(cause: NodeJS.ErrnoException, name: string): RingleafError {
+    this.#endpoint = undefined;
+    const message = NOT_LISTENING.includes(cause.code)
+      ? `No member runs on ${name}: start one with "ringleaf start".`
+      : `The connection to ${name} failed: ${cause.message}`;
+    return new RingleafError('NO_CONNECTION', message, { cause });
+  }
+}
+
+/** Settles like `promise`, or rejects as soon as the signal aborts. */
+export function untilAborted<R>(promise: Promise<R>, signal: AbortSignal): Promise<R> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(signal.reason);
+    if (signal.aborted) abort();
+    signal.addEventListener('abort', abort);
+    void promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
+}
+
+function closed(): RingleafError {
+  return new RingleafError('CLOSED', 'The client is closed.');
+}

@@ -1,0 +1,26 @@
+/** Creates and classifies the client's errors. */
+import type { ApiErrorBody } from '../contract/error-code.ts';
+import { RingleafError, type RingleafErrorCode } from './error.ts';
+
+/** Converts the body of an error response, or a failed item of a batch. */
+export function failureOf(status: number, body: unknown, retryAfterMs = 0): RingleafError {
+  const { code, message = '', ...details } = (body ?? {}) as Partial<ApiErrorBody>;
+  return typeof code === 'string'
+    ? new RingleafError(code, message, { status, details, retryAfterMs })
+    : new RingleafError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
+}
+
+export function hasCode(error: unknown, ...codes: readonly RingleafErrorCode[]): error is RingleafError {
+  return error instanceof RingleafError && codes.includes(error.code);
+}
+
+/** A write that fails like this may have taken effect. Its retry is safe because it keeps the write id. */
+export function isTransient(error: unknown): error is RingleafError {
+  return hasCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
+}
+
+/** Returns an error that fails one key of a batch, and throws any other. */
+export function keyFailure(error: unknown): RingleafError {
+  if (error instanceof RingleafError) return error;
+  throw error;
+}

@@ -1,0 +1,40 @@
+/** The client that the package exports: see docs/reference/client.md. */
+import { bucketOf } from './bucket.ts';
+import { checkText, CODECS } from './codecs.ts';
+import { Connection } from './connection.ts';
+import { Contexts } from './contexts.ts';
+import { locatorOf } from './endpoint.ts';
+import { Keys } from './keys.ts';
+import { Turns } from './turns.ts';
+import type { BucketOptions, Client, ConnectOptions } from './types.ts';
+
+export { RingleafError, type RingleafErrorCode } from './error.ts';
+export type * from './types.ts';
+
+/** Connects to a running member. Fails at once if there is none, unless `retryForMs` is given. */
+export async function connect(options: ConnectOptions = {}): Promise<Client> {
+  const connection = new Connection(locatorOf(options), options.retryForMs);
+  try {
+    await connection.run({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, ({ backoff, signal }) =>
+      backoff().retry(() => connection.json({ path: ['status'] }, signal)),
+    );
+  } catch (error) {
+    connection.close();
+    throw error;
+  }
+  return sessionOf(connection, new Turns());
+}
+
+function sessionOf(connection: Connection, turns: Turns): Client {
+  const contexts = new Contexts();
+  const bucket = (name: string, { as = 'json', ...defaults }: BucketOptions<unknown> & { as?: string } = {}) => {
+    const codec = CODECS.get(as);
+    if (codec === undefined) throw new TypeError('"as" must be "json", "text" or "bytes".');
+    return bucketOf(new Keys(connection, checkText(name, 'bucket'), codec), contexts, turns, defaults);
+  };
+  return {
+    bucket: bucket as Client['bucket'],
+    session: () => sessionOf(connection, turns),
+    close: () => connection.close(),
+  };
+}

@@ -1,0 +1,123 @@
+/** Reads and writes single keys of one bucket, with retries. The caller supplies contexts. */
+import type { ReadResult, Sibling } from '../contract/index.ts';
+import { checkText, type Codec } from './codecs.ts';
+import type { Connection, Operation } from './connection.ts';
+import { hasCode } from './error-kinds.ts';
+import { RingleafError } from './error.ts';
+import type { Entry, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
+
+/** Everything that identifies a write, fixed before its first attempt. */
+export interface Write {
+  readonly key: string;
+  /** `undefined` for a deletion. */
+  readonly value: Buffer | undefined;
+  readonly contentType: string;
+  readonly context: string;
+  readonly writeId: string;
+}
+
+export class Keys<T> {
+  readonly connection: Connection;
+  readonly bucket: string;
+  readonly codec: Codec<T>;
+
+  constructor(connection: Connection, bucket: string, codec: Codec<T>) {
+    this.connection = connection;
+    this.bucket = bucket;
+    this.codec = codec;
+  }
+
+  async read(key: string, { r, sloppy, timeoutMs }: ReadOptions, operation: Operation): Promise<Entry<T>> {
+    const request = { path: this.#path(key), query: { r, sloppy, timeoutMs }, headers: { accept: 'application/json' } };
+    const result = await operation
+      .backoff()
+      .retry(() => this.connection.json<ReadResult>(request, operation.signal))
+      .catch(absent);
+    return this.entryOf(key, result, operation);
+  }
+
+  async write(write: Write, { w, sloppy, timeoutMs, fallback }: WriteOptions, operation: Operation): Promise<Written> {
+    const { key, value, contentType, context, writeId } = write;
+    const request = {
+      method: value === undefined ? 'DELETE' : 'PUT',
+      path: this.#path(key),
+      query: { w, sloppy, timeoutMs, fallback },
+      headers: {
+        'idempotency-key': writeId,
+        ...(context !== '' && { 'x-causal-context': context }),
+        ...(value && { 'content-type': contentType }),
+      },
+      ...(value && { body: value }),
+    } as const;
+    try {
+      return writtenOf(await operation.backoff().retry(() => this.connection.json(request, operation.signal)));
+    } catch (error) {
+      throw withWriteId(error, write);
+    }
+  }
+
+  /** @throws RingleafError `BAD_VALUE` if a sibling cannot be decoded. */
+  async entryOf(key: string, result: Found, operation: Operation): Promise<Entry<T>> {
+    const siblings: Version<T>[] = [];
+    for (const sibling of result.siblings) siblings.push(await this.#versionOf(key, sibling, operation));
+    // An ancestor in another format must not make the key unreadable.
+    const base = result.base && (await this.#versionOf(key, result.base, operation).catch(unlessBadValue));
+    const { context, baseIsOld = false, maybeStale = false } = result;
+    return { siblings, base, baseIsOld, context, maybeStale };
+  }
+
+  async #versionOf(key: string, sibling: Sibling, operation: Operation): Promise<Version<T>> {
+    const { value, encoding, text, file, dot, writtenBy, writtenAt } = sibling;
+    const facts = { contentType: (file ?? sibling).contentType, dot, writtenBy, writtenAt };
+    if (value === null) return { value: undefined, ...facts };
+    const request = { path: this.#path(key), query: { version: dot } };
+    const bytes =
+      file === undefined
+        ? Buffer.from(value, encoding)
+        : await operation.backoff().retry(() => this.connection.bytes(request, operation.signal));
+    try {
+      return { value: this.codec.decode(bytes, text?.value), ...facts };
+    } catch (cause) {
+      throw new RingleafError('BAD_VALUE', `The value of "${key}" cannot be read: ${(cause as Error).message}`, {
+        cause,
+      });
+    }
+  }
+
+  #path(key: string): readonly string[] {
+    return ['buckets', this.bucket, 'keys', checkText(key, 'key')];
+  }
+}
+
+export type Found = Pick<ReadResult, 'siblings' | 'context' | 'base' | 'baseIsOld' | 'maybeStale'>;
+
+/** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
+export function absent(error: unknown): Found {
+  if (!hasCode(error, 'NOT_FOUND')) throw error;
+  const { context = '', maybeStale } = error.details;
+  return { siblings: [], context, ...(maybeStale && { maybeStale }) };
+}
+
+/** @throws RingleafError `HAS_SIBLINGS` if the key has several values and there is no `resolve`. */
+export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolver<T>): Promise<T | undefined> {
+  const values = entry.siblings.map(({ value }) => value);
+  if (values.length <= 1) return values[0];
+  if (resolve !== undefined) return resolve(values, entry.base?.value, entry);
+  throw new RingleafError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
+}
+
+export function writtenOf({ context, acks, needed, siblings }: Written): Written {
+  return { context, acks, needed, siblings };
+}
+
+/** Copies the error, because one failure can end many writes. */
+export function withWriteId<E>(error: E, { writeId }: Write): E | RingleafError {
+  if (!(error instanceof RingleafError)) return error;
+  const { code, message, status, details, retryAfterMs, cause } = error;
+  return new RingleafError(code, message, { status, details, retryAfterMs, cause, writeId });
+}
+
+function unlessBadValue(error: unknown): undefined {
+  if (!hasCode(error, 'BAD_VALUE')) throw error;
+  return undefined;
+}

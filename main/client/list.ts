@@ -1,0 +1,30 @@
+/** Pages through the keys of a bucket. */
+import type { KeyPage } from '../contract/index.ts';
+import type { Connection } from './connection.ts';
+import { RingleafError } from './error.ts';
+import type { ListedKey, ListOptions } from './types.ts';
+
+const PAGE_KEYS = 1_000;
+
+export async function* list(
+  connection: Connection,
+  bucket: string,
+  options: ListOptions,
+): AsyncGenerator<ListedKey, void, undefined> {
+  const { prefix, allowPartial = false } = options;
+  const readPage = async (after: string | undefined, signal: AbortSignal): Promise<KeyPage> => {
+    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, limit: PAGE_KEYS } };
+    const page = await connection.json<KeyPage>(request, signal);
+    if (allowPartial || (page.partial ?? []).length === 0) return page;
+    throw new RingleafError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');
+  };
+  let { after } = options;
+  do {
+    const page = await connection.run(options, ({ backoff, signal }) => backoff().retry(() => readPage(after, signal)));
+    for (const row of page.keys) {
+      options.signal?.throwIfAborted();
+      yield row;
+    }
+    after = page.next;
+  } while (after !== undefined);
+}

@@ -1,0 +1,18 @@
+/** Runs tasks with the same id one after another. */
+import { untilAborted } from './connection.ts';
+
+export class Turns {
+  readonly #last = new Map<string, Promise<unknown>>();
+
+  /** An abort rejects at once. A task that has not started by then is skipped. */
+  run<R>(id: string, signal: AbortSignal, task: () => Promise<R>): Promise<R> {
+    const result = (this.#last.get(id) ?? Promise.resolve()).then(() => {
+      signal.throwIfAborted();
+      return untilAborted(task(), signal);
+    });
+    const forget = (): void => void (this.#last.get(id) === ended && this.#last.delete(id));
+    const ended = result.then(forget, forget);
+    this.#last.set(id, ended);
+    return untilAborted(result, signal);
+  }
+}

@@ -1,0 +1,176 @@
+/** The client's public types. They use no type of Node, so that a consumer does not need `@types/node`. */
+import type { RingleafError } from './error.ts';
+
+export interface Address {
+  /** Such as `http://127.0.0.1:7000`. */
+  readonly url: string;
+  /** The content of `http-token` in the member's data folder. */
+  readonly token: string;
+}
+
+export interface RetryOptions {
+  /** No retry starts later than this after the first failure. The default is 30,000; 0 disables retries. */
+  readonly retryForMs?: number | undefined;
+  /** The call rejects with the signal's reason. An aborted write may still take effect. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Names at most one of `dataDir`, `url` and `locate`. `signal` aborts only `connect` itself. */
+export interface ConnectOptions extends RetryOptions, Partial<Address> {
+  /** The default is `RINGLEAF_DATA_DIR`, then the desktop app's folder. */
+  readonly dataDir?: string | undefined;
+  /** Returns the current address. It is called again after a lost connection or a refused token. */
+  readonly locate?: (() => Address | Promise<Address>) | undefined;
+}
+
+export interface Client {
+  bucket(name: string, options: BucketOptions<string> & { readonly as: 'text' }): Bucket<string>;
+  bucket(name: string, options: BucketOptions<Uint8Array> & { readonly as: 'bytes' }): Bucket<Uint8Array>;
+  /** Values are parsed as JSON, but not checked against `T`. */
+  bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): Bucket<T>;
+  /** A client with the same connections and its own contexts. Give one to each concurrent task that uses `get`. */
+  session(): Client;
+  /** Closes the connections of all sessions. Watches end, and other calls fail with `CLOSED`. */
+  close(): void;
+}
+
+export type Quorum = number | 'one' | 'quorum' | 'all';
+
+export interface RequestOptions extends RetryOptions {
+  /** The member's time limit for one attempt. */
+  readonly timeoutMs?: number | undefined;
+  readonly sloppy?: boolean | undefined;
+}
+
+export interface ReadOptions extends RequestOptions {
+  readonly r?: Quorum | undefined;
+}
+
+export interface GetOptions<T> extends ReadOptions {
+  readonly resolve?: Resolver<T> | undefined;
+}
+
+export interface WriteOptions extends RequestOptions {
+  readonly w?: Quorum | 'any' | undefined;
+  /** If no quorum answers, the write is repeated with `w: 'any'`. */
+  readonly fallback?: boolean | undefined;
+  readonly contentType?: string | undefined;
+}
+
+export interface WriteIdentity {
+  /** The write replaces what this context covers, instead of what the client remembers. `''` replaces nothing. */
+  readonly context?: string | undefined;
+  /** Random by default. Pass the `writeId` of an error to repeat that write. */
+  readonly writeId?: string | undefined;
+}
+
+/** Defaults for the calls of a bucket. */
+export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {}
+
+/**
+ * Merges concurrent values. `undefined` stands for a deletion, among the siblings and as the result. `base` is the
+ * common ancestor, if one is kept.
+ */
+export type Resolver<T> = (
+  siblings: readonly (T | undefined)[],
+  base: T | undefined,
+  entry: Entry<T>,
+) => T | undefined | Promise<T | undefined>;
+
+export interface Version<T> {
+  /** `undefined` for a deletion. */
+  readonly value: T | undefined;
+  readonly contentType: string;
+  readonly dot: string;
+  /** A member id. */
+  readonly writtenBy: string;
+  /** ISO 8601, by the writer's clock. */
+  readonly writtenAt: string;
+}
+
+export interface Entry<T> {
+  /** Empty if the key does not exist or is deleted. */
+  readonly siblings: readonly Version<T>[];
+  readonly base: Version<T> | undefined;
+  /** Some siblings have a later common ancestor, so a merge from `base` would miss reverted changes. */
+  readonly baseIsOld: boolean;
+  /** Covers exactly `siblings`, or the deletion. */
+  readonly context: string;
+  /** Too few owners answered to rule out a later write. */
+  readonly maybeStale: boolean;
+}
+
+export interface Written {
+  readonly context: string;
+  readonly acks: number;
+  readonly needed: number;
+  /** More than 1 if the key also has versions that this write did not replace. */
+  readonly siblings: number;
+}
+
+export interface ListOptions extends RetryOptions {
+  readonly prefix?: string | undefined;
+  /** Starts after this key. */
+  readonly after?: string | undefined;
+  /** Skips keys whose owners are all unreachable, instead of failing. */
+  readonly allowPartial?: boolean | undefined;
+}
+
+export interface ListedKey {
+  readonly key: string;
+  readonly siblings: number;
+  readonly contentType: string;
+  readonly size: number;
+  readonly writtenBy: string;
+  readonly writtenAt: string;
+}
+
+export interface Batch<T> {
+  readonly puts?: readonly (WriteIdentity & { readonly key: string; readonly value: T })[];
+  readonly deletes?: readonly (string | (WriteIdentity & { readonly key: string }))[];
+  readonly gets?: readonly string[];
+}
+
+export type Settled<R> =
+  | ({ readonly key: string; readonly ok: true } & R)
+  | { readonly key: string; readonly ok: false; readonly error: RingleafError };
+
+/** Each list has the order of its request. */
+export interface BatchResults<T> {
+  readonly puts: readonly Settled<Written>[];
+  readonly deletes: readonly Settled<Written>[];
+  readonly gets: readonly Settled<{ readonly value: T | undefined }>[];
+}
+
+export interface WatchOptions extends RetryOptions {
+  readonly prefix?: string | undefined;
+}
+
+/** `ready` comes first. `missed` follows each reconnection: read the keys again. */
+export type WatchEvent =
+  | { readonly type: 'put' | 'delete' | 'conflict' | 'resolved'; readonly key: string }
+  | { readonly type: 'ready' | 'missed'; readonly key?: undefined };
+
+export interface Bucket<T> {
+  readonly name: string;
+  /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
+  get(key: string, options?: GetOptions<T>): Promise<T | undefined>;
+  /** Returns all siblings and their context, and remembers nothing. */
+  read(key: string, options?: ReadOptions): Promise<Entry<T>>;
+  /** Replaces what this client last read or wrote. Other versions stay as siblings. */
+  put(key: string, value: T, options?: WriteOptions & WriteIdentity): Promise<Written>;
+  /** Deletes what this client last read or wrote. */
+  delete(key: string, options?: WriteOptions & WriteIdentity): Promise<Written>;
+  /** Reads the key, calls `change` once, and writes and returns its result. Updates of one key run in turn. */
+  update(
+    key: string,
+    change: (value: T | undefined) => T | Promise<T>,
+    options?: GetOptions<T> & WriteOptions,
+  ): Promise<T>;
+  /** Lists the keys in the order of their bytes. */
+  list(options?: ListOptions): AsyncGenerator<ListedKey, void, undefined>;
+  /** Runs any number of `put`, `delete` and `get` calls in few requests. Each key succeeds or fails alone. */
+  batch(batch: Batch<T>, options?: GetOptions<T> & WriteOptions): Promise<BatchResults<T>>;
+  /** Reports changes on this member. By default it reconnects without a time limit. */
+  watch(options?: WatchOptions): AsyncGenerator<WatchEvent, void, undefined>;
+}
