@@ -3,8 +3,8 @@
  * `inBatches`, so that each step of a group is one batch.
  */
 
-/** Larger batches are hardly cheaper per key, and delay progress and stopping. */
-export const GROUP_KEYS = 256;
+/** Larger batches are hardly cheaper per key, and a user's request waits for the batch before it. */
+export const GROUP_KEYS = 128;
 export const GROUP_BYTES = 16 * 1024 * 1024;
 /** The group size for values of unknown size. A value has at most 1 MiB. */
 export const UNSIZED_KEYS = 64;

@@ -99,7 +99,7 @@ test('BK-176 a table is imported and exported in batches, and its new keys are n
   const ofRows = made.filter(([first]) => first !== undefined && 'bucket' in first && first.bucket === 'table');
   assert.deepEqual(
     ofRows.map((commands) => commands.filter(({ kind }) => kind === 'put').length),
-    [GROUP_KEYS, KEYS.length - GROUP_KEYS],
+    [GROUP_KEYS, GROUP_KEYS, KEYS.length - 2 * GROUP_KEYS],
   );
   await assertBatched(async () => assert.equal(await importCsv('table', 2), KEYS.length));
   assert.equal((await call('conflicts', {})).conflicts.length, 0);
