@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
+import { intercept } from './intercept.ts';
 import { Lab, PARTITIONS } from './lab.ts';
 
 const NOTES = 'notes';
@@ -81,18 +82,13 @@ test('AE-32 a lone device does not treat a transient read error as damage', () =
   const backup = lab.ask('ada', { kind: 'export', ...name });
   assert.ok(first?.kind === 'written' && backup?.kind === 'exported');
   assert.equal(lab.put(NOTES, KEY, 'v2', 'ada', { context: first.context })?.kind, 'written');
-  const { node } = lab.member('ada');
-  assert.ok(node !== undefined);
-  const stepAll = node.stepAll.bind(node);
-  node.stepAll = (events, now) =>
-    stepAll(
-      events.map((event) =>
-        event.kind === 'read'
-          ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }
-          : event,
-      ),
-      now,
-    );
+  intercept(lab.member('ada').node, (event, step) =>
+    step(
+      event.kind === 'read'
+        ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }
+        : event,
+    ),
+  );
   assert.equal(
     lab.ask('ada', { kind: 'import', ...name, context: backup.context, siblings: backup.siblings, dryRun: true })?.kind,
     'unreachable',

@@ -5,6 +5,7 @@ import { OWED_VERSIONS_ROW } from '../../p2p/repair/pending-versions.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { encodeMessage } from '../../p2p/wire/codec.ts';
 import type { Message } from '../../p2p/wire/message.ts';
+import { intercept } from './intercept.ts';
 import { Lab } from './lab.ts';
 import type { SimMember } from './member.ts';
 
@@ -168,15 +169,14 @@ test('CV-21 a device mistaken for an older release is asked for all versions lat
   const keys = Array.from({ length: 300 }, (_, number) => `k${number}`);
   for (const key of keys) writeOver(lab, key, ['old', 'new']);
   const { node } = lab.member('ada');
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
   let lost = 0;
-  node.step = (event, now) =>
-    step(event, now).filter((effect) => {
+  intercept(node, (event, step) =>
+    step(event).filter((effect) => {
       const isLost = effect.kind === 'send' && effect.message.kind === 'versions-reply' && lost === 0;
       lost += Number(isLost);
       return !isLost;
-    });
+    }),
+  );
   lab.join('ben');
   lab.until('ben is up', () => lab.status('ben') === 'up');
   assert.equal(lost, 1);
@@ -314,15 +314,14 @@ test('CV-21 a device does not leave until a full disk can store its unique versi
 test('CV-21 a device that is busy for some seconds gets the versions of one that leaves', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const { node } = joinWithoutPast(lab, 'ben');
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
-  node.step = (event, now) =>
-    step(event, now).filter((effect) => {
+  intercept(node, (event, step) =>
+    step(event).filter((effect) => {
       if (effect.kind !== 'send' || effect.message.kind !== 'versions-offer-reply') return true;
       const frame = encodeMessage(effect.message);
       lab.queue.after(3_000, () => lab.network.send('ben', 'ada', frame));
       return false;
-    });
+    }),
+  );
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -331,11 +330,10 @@ test('CV-21 a device that is busy for some seconds gets the versions of one that
 test('CV-21 a device that misses one request is not taken for an earlier release', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const { node } = joinWithoutPast(lab, 'ben');
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
   let offers = 0;
-  node.step = (event, now) =>
-    event.kind === 'message' && event.message.kind === 'versions-offer' && (offers += 1) === 1 ? [] : step(event, now);
+  intercept(node, (event, step) =>
+    event.kind === 'message' && event.message.kind === 'versions-offer' && (offers += 1) === 1 ? [] : step(event),
+  );
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -345,16 +343,14 @@ test('CV-21 a device whose disk hangs is not taken for an earlier release', () =
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const ben = joinWithoutPast(lab, 'ben');
   const { node } = ben;
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
   let wellAtMs: number | undefined;
-  node.step = (event, now) => {
-    if (event.kind !== 'answered' || event.answer.kind !== 'version-dots') return step(event, now);
+  intercept(node, (event, step) => {
+    if (event.kind !== 'answered' || event.answer.kind !== 'version-dots') return step(event);
     wellAtMs ??= lab.queue.nowMs + 15_000;
-    if (lab.queue.nowMs >= wellAtMs) return step(event, now);
+    if (lab.queue.nowMs >= wellAtMs) return step(event);
     lab.queue.at(wellAtMs, () => ben.feed(event));
     return [];
-  };
+  });
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -366,16 +362,14 @@ test('CV-21 while one full disk blocks a departure, other peers get no repeated 
   writeOver(lab, 'k', ['first', 'second']);
   lab.until('all have it', () => lab.difference() === undefined);
   const { node } = cleo;
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
   // Cleo lacks the versions and has no space for them.
-  node.step = (event, now) =>
+  intercept(node, (event, step) =>
     step(
       event.kind === 'answered' && event.answer.kind === 'version-dots'
         ? { ...event, answer: { ...event.answer, dots: [] } }
         : event,
-      now,
-    );
+    ),
+  );
   cleo.disk.isFull = true;
   const offered: string[] = [];
   lab.onMessage = (_from, to, message) => {
@@ -392,17 +386,12 @@ test('CV-21 a leaving device does not report an empty history after a read error
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   joinWithoutPast(lab, 'ben');
   const { node } = lab.member('ada');
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
   let failures = 0;
-  node.step = (event, now) => {
-    if (event.kind !== 'answered' || event.answer.kind !== 'history' || failures > 0) return step(event, now);
+  intercept(node, (event, step) => {
+    if (event.kind !== 'answered' || event.answer.kind !== 'history' || failures > 0) return step(event);
     failures += 1;
-    return step(
-      { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' },
-      now,
-    );
-  };
+    return step({ kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' });
+  });
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.equal(failures, 1);
@@ -487,12 +476,10 @@ test('CV-21 versions of deleted records are read about once, and not all in memo
   }
   let [looks, unwritten, most] = [0, 0, 0];
   const { node } = lab.member('ada');
-  assert.ok(node !== undefined);
-  const step = node.step.bind(node);
-  node.step = (event, now) => {
+  intercept(node, (event, step) => {
     looks += Number(event.kind === 'answered' && event.answer.kind === 'history');
-    return step(event, now);
-  };
+    return step(event);
+  });
   const written = (): number =>
     Array.from(
       { length: keys },
@@ -517,13 +504,11 @@ test('CV-21 a team of the first release is joined without a wait for each key', 
   let asked = 0;
   for (const name of names) {
     const { node } = lab.member(name);
-    assert.ok(node !== undefined);
-    const step = node.step.bind(node);
-    node.step = (event, now) => {
+    intercept(node, (event, step) => {
       const isUnknown = event.kind === 'message' && event.message.kind === 'versions';
       asked += Number(isUnknown);
-      return isUnknown ? [] : step(event, now);
-    };
+      return isUnknown ? [] : step(event);
+    });
   }
   lab.join('dan');
   lab.until('dan is up', () => lab.status('dan') === 'up', 10_000);
@@ -534,15 +519,12 @@ test('CV-21 a returning first-release device causes no query per key', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   for (let key = 0; key < 100; key += 1) writeOver(lab, `k${key}`, ['old', 'new']);
   const [{ node: ada }, { node: ben }] = [lab.member('ada'), (lab.join('ben'), lab.member('ben'))];
-  assert.ok(ada !== undefined && ben !== undefined);
-  const [stepOfAda, stepOfBen] = [ada.step.bind(ada), ben.step.bind(ben)];
-  ada.step = (event, now) =>
-    event.kind === 'message' && event.message.kind === 'versions' ? [] : stepOfAda(event, now);
+  intercept(ada, (event, step) => (event.kind === 'message' && event.message.kind === 'versions' ? [] : step(event)));
   let looks = 0;
-  ben.step = (event, now) => {
+  intercept(ben, (event, step) => {
     looks += Number(event.kind === 'answered' && event.answer.kind === 'history');
-    return stepOfBen(event, now);
-  };
+    return step(event);
+  });
   lab.until('ben is up', () => lab.status('ben') === 'up');
   lab.run(10_000);
   looks = 0;
