@@ -115,14 +115,6 @@ test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
   await send(`DELETE /v1/phones/${phoneId}`);
 });
 
-test('DM-161 responses fit the document: batches', TIMEOUT, async () => {
-  const puts = ['one', 'two', 'two', 'gone', ''].map((key) => ({ key, value: key }));
-  const written = await json('POST /v1/buckets/many/batch?w=all', { body: { puts } });
-  const deletes = [{ key: 'gone', context: written.puts[3].context }, { key: 'one' }];
-  await send('POST /v1/buckets/many/batch?r=1', { body: { deletes, gets: ['one', 'two', 'gone', 'never'] } });
-  await send('POST /v1/buckets/many/batch', { body: { gets: Array.from({ length: 1_001 }, String) }, status: 413 });
-});
-
 test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, async () => {
   const plan = `${NOTES}/keys/Plan.md`;
   await send(`PUT ${NOTES}`, { body: { n: 'all', merging: 'people' } });
@@ -171,6 +163,34 @@ test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, as
   await send(`GET ${NOTES}/keys?deleted=true&limit=1`);
   await send(`POST ${plan}/undelete`);
   await send('GET /v1/buckets');
+});
+
+test('DM-161 responses fit the document: batches', TIMEOUT, async () => {
+  const batch = 'POST /v1/buckets/carts/batch';
+  const puts = [
+    { key: 'one', value: 'milk', writeId: 'one' },
+    { key: 'two', value: 'AAE=', encoding: 'base64', contentType: 'application/octet-stream' },
+    { key: 'gone', value: 'tea' },
+    { key: '', value: 'no key' },
+  ];
+  const first = await json(`${batch}?w=all`, { body: { puts } });
+  const second = await json(`${batch}?w=all&r=all`, {
+    body: {
+      puts: [{ key: 'two', value: 'sibling' }],
+      deletes: [{ key: 'gone', context: first.puts[2].context }, { key: 'one' }],
+      gets: ['one', 'two', 'gone'],
+    },
+  });
+  assert.deepEqual(
+    [first.puts, second.deletes, second.gets].map((items) => items.map(({ status }: { status: number }) => status)),
+    [
+      [200, 200, 200, 400],
+      [200, 428],
+      [200, 300, 404],
+    ],
+  );
+  await send(batch, { body: { put: [] }, status: 400 });
+  await send(batch, { body: { gets: Array.from({ length: 1_001 }, String) }, status: 413 });
 });
 
 test('DM-161 responses fit the document: records, columns and spreadsheets', TIMEOUT, async () => {
@@ -234,6 +254,7 @@ test('DM-161 responses fit the document: search, links and moves', TIMEOUT, asyn
   const deletion = await json('POST /v1/deletions', { body: { items: [{ ...place('old/'), folder: true }] } });
   await send(`GET /v1/jobs/${deletion.id}/result`);
   await send('GET /v1/jobs');
+  await send('POST /v1/move', { body: { from: place('x'.repeat(70_000)), to: place('y') }, status: 413 });
 });
 
 test('DM-161 responses fit the document: files', TIMEOUT, async () => {
@@ -279,9 +300,12 @@ test('DM-161 responses fit the document: without a quorum', TIMEOUT, async () =>
   await send(`GET ${saw}?r=all&timeoutMs=300`, { status: 503 });
   await send(`PUT ${STOCK}/keys/Rake?w=all&timeoutMs=300`, { body: {}, status: 503 });
   await send(`PUT ${STOCK}/keys/Spade?w=any&timeoutMs=300`, { body: {}, status: 202 });
+  await send(`PATCH ${STOCK}/keys/Spade?fallback=true&timeoutMs=300`, { body: { set: { price: 9 } }, status: 202 });
+  await send(`POST ${STOCK}/batch?w=any&r=all&timeoutMs=300`, {
+    body: { puts: [{ key: 'Hoe', value: '{}' }], gets: ['Saw'] },
+  });
   await send(`GET ${saw}?r=one`, { headers: { accept: JSON_TYPE } });
   await send(`GET ${saw}?r=one`);
-  await send('POST /v1/moves', { body: { items: [{ from: place('x'.repeat(70_000)), to: place('y') }] }, status: 413 });
   for (const name of ['status', 'doctor', 'members']) await send(`GET /v1/${name}`);
   await send(`POST /v1/members/${ben.memberId}/remove`);
   await send('GET /v1/activity');

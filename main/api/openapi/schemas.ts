@@ -46,12 +46,7 @@ export function commonDescription(parameter: string): string | undefined {
 
 /** Checks that JSON Schema cannot express, such as a length in bytes, are left out. */
 export function fromValibot(schema: v.GenericSchema): JsonSchema {
-  const { $schema: _, ...converted } = toJsonSchema(schema, {
-    target: 'draft-2020-12',
-    errorMode: 'ignore',
-    // JSON has no infinity.
-    overrideAction: ({ jsonSchema: { maximum, ...others } }) => (maximum === Infinity ? others : undefined),
-  });
+  const { $schema: _, ...converted } = toJsonSchema(schema, { target: 'draft-2020-12', errorMode: 'ignore' });
   return converted;
 }
 
