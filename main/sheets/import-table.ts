@@ -36,7 +36,6 @@ import { NewKeys } from '../engine/new-keys.ts';
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
 const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
-const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
 
 type Failure = SheetReport['failures'][number];
 type Counts = { written: number; unchanged: number; later: number };
@@ -214,24 +213,34 @@ interface RowContext extends ImportOptions {
   readonly links: LinkCells;
 }
 
-async function importRow(
+async function readRecord(
   reach: BulkAccess,
-  table: KeyedTable,
-  { row, isNew }: { readonly row: KeyedRow; readonly isNew: boolean },
-  { engine, bucket, dryRun, keepsLater, away, links, beforeWrite, onWritten, onWarning }: RowContext,
-): Promise<Imported> {
-  const { isNumbered } = row;
-  if (row.key instanceof ApiError) throw row.key;
+  { key, plainKey, isNew }: { readonly key: string; readonly plainKey: string | undefined; readonly isNew: boolean },
+  { engine, bucket, away }: RowContext,
+): Promise<{ readonly key: string; readonly read: Pick<ReadOutcome, 'context' | 'siblings'> }> {
+  if (isNew) return { key, read: { context: '', siblings: [] } };
   const readKey = async (name: string): Promise<ReadOutcome> => {
     const read = await reach.read({ bucket, key: name });
     away.note(read);
     // Versions that differ only in their counts are one record, as in an export.
     return read.siblings.length > 1 ? withCounts(engine, { bucket, key: name }, read) : read;
   };
+  return readNamed(readKey, key, plainKey);
+}
+
+async function importRow(
+  reach: BulkAccess,
+  table: KeyedTable,
+  { row, isNew }: { readonly row: KeyedRow; readonly isNew: boolean },
+  options: RowContext,
+): Promise<Imported> {
+  const { bucket, dryRun, keepsLater, links, beforeWrite, onWritten, onWarning } = options;
+  const { isNumbered } = row;
+  if (row.key instanceof ApiError) throw row.key;
   const {
     key,
     read: { context, siblings },
-  } = isNew ? { key: row.key, read: NEVER_WRITTEN } : await readNamed(readKey, row.key, row.plainKey);
+  } = await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
   const { stored, before } = storedVersion(key, siblings);
   const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);

@@ -423,7 +423,7 @@ test('BK-10 refused lines are reported, at most 100', async () => {
 });
 
 test('BK-16 concurrent imports leave capacity for interactive requests', async () => {
-  const batches = new Set<symbol | undefined>();
+  const batches = new Set<unknown>();
   const engine = unlisted((command) => {
     batches.add('batch' in command ? command.batch : undefined);
     return { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
