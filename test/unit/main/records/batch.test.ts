@@ -199,6 +199,16 @@ test('QP-125 gets beyond the size of an answer are refused without being read', 
   assert.equal(commands.length, 5 * 64);
 });
 
+test('QP-125 concurrent answers share a limit', async () => {
+  await batch({ puts: [{ key: 'medium', value: 'x'.repeat(400 * 1024) }] });
+  const { outcome } = await dispatch.read({ bucket: 'b', key: 'medium' });
+  const { host } = scripted(() => outcome);
+  const gets = Array.from({ length: 65 }, () => 'medium');
+  // Each batch holds 25 MiB after its first slice.
+  const answers = await Promise.all(Array.from({ length: 6 }, () => runBatch(host, { bucket: 'b', gets })));
+  assert.deepEqual(statuses(answers.flatMap((answer) => answer.gets.slice(-1))), [200, 200, 200, 200, 200, 429]);
+});
+
 test('PH-2 a batch’s disk errors do not reveal the file’s path', async () => {
   const { host } = scripted(() => ({ kind: 'read-only', message: '/home/ada/store is full' }));
   const result = await runBatch(host, { bucket: 'b', puts: PUTS });
