@@ -13,6 +13,8 @@ export interface Clock {
   nowMs(): number;
   /** Calls `wake` once, at or after `atMs` of the monotonic clock. Only the latest call counts. */
   wakeAt(atMs: number, wake: () => void): void;
+  /** Calls `run` once the I/O of the current event loop turn has been handled. */
+  afterTurn(run: () => void): void;
 }
 
 export interface Random {

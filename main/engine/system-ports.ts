@@ -14,6 +14,7 @@ export function systemClock(): Clock & { stop(): void } {
       clearTimeout(timer);
       timer = setTimeout(wake, Math.min(DELAY_MAX_MS, Math.max(0, Math.ceil(atMs - performance.now()))));
     },
+    afterTurn: (run) => void setImmediate(run),
     stop: () => clearTimeout(timer),
   };
 }

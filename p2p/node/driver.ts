@@ -148,7 +148,7 @@ export class Driver {
       this.#turn.add(command, resolve);
       // Requests for keys wait for the end of the turn. Any other starts at once, after those before it.
       if (!isKeyCommand(command)) this.#feedRequests();
-      else if (isFirst) setImmediate(() => this.#feedRequests());
+      else if (isFirst) this.#init.clock.afterTurn(() => this.#feedRequests());
     });
   }
 

@@ -300,21 +300,32 @@ export class Replica {
         this.#finish(mutation, { ok: true }, changed);
         return;
       }
-      const size = sizes.reduce((sum, one) => sum + one, 0);
-      const release = this.reserve.hold(size);
-      const committed = (result: CommitResult): void => {
-        release();
+      this.#commit(batch, { ref, isDamaged, sizes }, (result) => {
         this.#on.changed(ref.partition);
         if (result.ok && isDamaged) this.#on.replaced(ref);
         if (result.ok && news.length > 0) this.#announce(ref, before, changed.object);
         if (result.ok) this.#noteArrival(ref, stored, change);
         if (result.ok && !isTrusted) mutation.prepared?.(changed);
         this.#finish(mutation, result, changed);
-      };
-      // A part waits for its file, and a recount reads the rows as they were before its commit.
-      if (ref.bucket === PARTS_BUCKET || isDamaged) this.#kernel.commit(batch, committed);
-      else this.#kernel.commitTogether(batch, size, committed);
+      });
     });
+  }
+
+  /** Holds the batch's disk space until it has been committed. */
+  #commit(
+    batch: readonly Mutation[],
+    { ref, isDamaged, sizes }: { readonly ref: KeyRef; readonly isDamaged: boolean; readonly sizes: readonly number[] },
+    done: (result: CommitResult) => void,
+  ): void {
+    const size = sizes.reduce((sum, one) => sum + one, 0);
+    const release = this.reserve.hold(size);
+    const committed = (result: CommitResult): void => {
+      release();
+      done(result);
+    };
+    // A part waits for its file, and a recount for all earlier commits. Other keys must not wait with them.
+    if (ref.bucket === PARTS_BUCKET || isDamaged) this.#kernel.commit(batch, committed);
+    else this.#kernel.commitTogether(batch, size, committed);
   }
 
   /** The reserve does not apply to replacing a damaged record, or to the writes that free space. */
