@@ -174,7 +174,8 @@ class Lab {
   }
 
   #send(from: string, to: string, frame: Uint8Array): void {
-    this.sent.push({ from, kind: decodeMessage(frame).kind });
+    const message = decodeMessage(frame);
+    for (const { kind } of message.kind === 'batch' ? message.messages : [message]) this.sent.push({ from, kind });
     for (const link of this.#links) {
       const [a = '', b = ''] = link.split(' ');
       const other = a === from ? b : b === from ? a : '';
