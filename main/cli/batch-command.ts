@@ -1,8 +1,8 @@
 /** The command that writes, deletes and reads many keys in one request. */
 import type { BatchResult } from '../contract/index.ts';
 import { exitCodeOf, type ExitCode } from './exit-codes.ts';
-import { readJson } from './files.ts';
 import type { Invocation } from './invocation.ts';
+import { readJson } from './json-input.ts';
 import { readQuery, writeQuery } from './key-commands.ts';
 import { at } from './member-client.ts';
 import { showName, table } from './table.ts';

@@ -1,8 +1,8 @@
 /** The commands that list and replace a bucket's columns and views. */
 import type { ColumnSpec, SavedView, TableSchema } from '../contract/index.ts';
 import type { ExitCode } from './exit-codes.ts';
-import { readJson } from './files.ts';
 import type { Invocation } from './invocation.ts';
+import { readJson } from './json-input.ts';
 import { at } from './member-client.ts';
 import { showName, table } from './table.ts';
 

@@ -3,9 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { createReadStream, createWriteStream, type ReadStream } from 'node:fs';
 import { readFile, realpath, rename, rm, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { toUtf8 } from '../formats/utf8-body.ts';
 import { CliError } from './exit-codes.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
@@ -38,17 +36,6 @@ export async function openFile(file: string): Promise<ReadStream> {
   } catch (error) {
     source.on('error', () => undefined).destroy();
     throw unread(file, error);
-  }
-}
-
-/** Reads a file, or standard input for `-`. Also reads UTF-16, which a redirection in Windows PowerShell writes. */
-export async function readJson(file: string): Promise<unknown> {
-  const bytes = await buffer(toUtf8(file === '-' ? process.stdin : await openFile(file), undefined));
-  try {
-    return JSON.parse(new TextDecoder().decode(bytes));
-  } catch (error) {
-    const cause = error instanceof Error ? error.message : '';
-    throw new CliError(1, `${file === '-' ? 'the standard input' : file} is not JSON: ${cause}`);
   }
 }
 

@@ -1,7 +1,7 @@
 /** The `batch` call. Each key runs the code of its single request, on an engine that collects the commands. */
 import { Readable } from 'node:stream';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
-import { ApiError, DISK_REFUSES_WRITES, errorBody, fromDiskError, statusOf } from '../contract/api-error.ts';
+import { ApiError, errorBody, fromDiskError, statusOf } from '../contract/api-error.ts';
 import type {
   BatchDelete,
   BatchFailure,
@@ -53,15 +53,6 @@ export async function runBatch(host: WriteHost, params: BatchParams): Promise<Ba
   const read = await getAll(engine, { ...shared, ...(r !== undefined && { r }) }, gets);
   checkAdmitted([...written, ...read]);
   return { puts: written.slice(0, puts.length), deletes: written.slice(puts.length), gets: read };
-}
-
-/** Removes file paths from disk errors, which a phone must not see. */
-export function withoutDiskPaths({ puts, deletes, gets }: BatchResult): BatchResult {
-  const hidden = <T extends BatchWritten | BatchRead>(item: T | BatchFailure): T | BatchFailure =>
-    'code' in item && item.code === 'STORE_READ_ONLY'
-      ? { key: item.key, status: item.status, code: item.code, message: DISK_REFUSES_WRITES }
-      : item;
-  return { puts: puts.map(hidden), deletes: deletes.map(hidden), gets: gets.map(hidden) };
 }
 
 /** Fails the whole batch if the engine refused keys as overloaded, and all other keys were invalid. */

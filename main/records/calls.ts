@@ -34,7 +34,7 @@ import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
-import { runBatch, withoutDiskPaths } from './batch.ts';
+import { runBatch } from './batch.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
@@ -127,7 +127,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
   },
   // See api/http/routes/batch.ts for the route.
-  batch: { precheck: checkBatchSize, params: batchParams, phone: withoutDiskPaths, handle: runBatch },
+  batch: { precheck: checkBatchSize, params: batchParams, handle: runBatch },
 
   keys: {
     params: v.strictObject({ ...listing, deleted: flag, here: flag }),

@@ -6,7 +6,7 @@ import { startHttp } from '../../../../main/api/http/http-server.ts';
 import { socketGuard } from '../../../../main/api/http/guard.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import type { WriteHost } from '../../../../main/files/calls.ts';
-import { runBatch, withoutDiskPaths } from '../../../../main/records/batch.ts';
+import { runBatch } from '../../../../main/records/batch.ts';
 import type { Command, Outcome } from '../../../../p2p/index.ts';
 import { ask, type Answer, type AskOptions } from '../../../cluster/member-harness.ts';
 import { loneMember } from '../columns/lone-member.ts';
@@ -170,10 +170,10 @@ test('QP-126 the writes are one request of the engine, whose refusal fails the w
   const lists = { puts: PUTS, deletes: [{ key: 'c', context: 'AA' }], gets: ['a', 'b'] };
   await assert.rejects(runBatch(host, { bucket: 'b', ...lists }), { code: 'OVERLOADED' });
   await assert.rejects(runBatch(host, { bucket: 'b', gets: lists.gets }), { code: 'OVERLOADED' });
-  const batches = Map.groupBy(commands, (command) => 'batch' in command && command.batch);
+  const marks = commands.map((command) => 'batch' in command && command.batch);
   assert.deepEqual(
-    [...batches.values()].map((all) => all.map(({ kind }) => kind).join()),
-    ['put,put,put', 'get,get'],
+    commands.map(({ kind }, index) => `${kind} ${marks.indexOf(marks[index] ?? false)}`),
+    ['put 0', 'put 0', 'put 0', 'get 3', 'get 3'],
   );
 });
 
@@ -207,11 +207,4 @@ test('QP-125 concurrent answers share a limit', async () => {
   // Each batch holds 25 MiB after its first slice.
   const answers = await Promise.all(Array.from({ length: 6 }, () => runBatch(host, { bucket: 'b', gets })));
   assert.deepEqual(statuses(answers.flatMap((answer) => answer.gets.slice(-1))), [200, 200, 200, 200, 200, 429]);
-});
-
-test('PH-2 a batch’s disk errors do not reveal the file’s path', async () => {
-  const { host } = scripted(() => ({ kind: 'read-only', message: '/home/ada/store is full' }));
-  const result = await runBatch(host, { bucket: 'b', puts: PUTS });
-  assert.match(JSON.stringify(result), /home/);
-  assert.doesNotMatch(JSON.stringify(withoutDiskPaths(result)), /home/);
 });

@@ -37,7 +37,7 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
 }
 
 test('PH-2 a phone can make only the calls declared for phones', async () => {
-  const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [], batch: { puts: [], deletes: [], gets: [] } });
+  const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [] });
   const phone = phoneDispatch(dispatch, 'Ada’s phone', () => true);
   const refused: string[] = [];
   for (const call of CALL_NAMES)
@@ -52,7 +52,6 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
   );
   await assert.rejects(phone.call('constructor' as CallName, {}), { code: 'FORBIDDEN' });
   assert.deepEqual([...PHONE_CALL_NAMES].sort(), [
-    'batch',
     'beginBucket',
     'beginFile',
     'buckets',
