@@ -74,7 +74,7 @@ function fieldsOf({ key, value, contentType, context, writeId }: Write): BatchPu
   return { ...fields, value: value.toString(encoding), encoding, contentType };
 }
 
-/** Gives each item an answer. Returns the error with which the last request failed as a whole, if it did. */
+/** Gives each item an answer. Returns an error if the last request failed as a whole, or if every key still fails. */
 async function sendChunk<T>(
   { connection, bucket }: Keys<T>,
   chunk: readonly Encoded[],
@@ -106,7 +106,9 @@ async function sendChunk<T>(
     pending = pending.filter(({ item }) => isTransient(item.answer) || isCutOff(item));
     if (pending.length === 0) return undefined;
     const continues = pending.length < asked && pending.some(({ item }) => isCutOff(item));
-    if (!continues && !(await backoff.pause(0))) return undefined;
+    if (continues || (await backoff.pause(0))) continue;
+    const last = pending[0]?.item.answer;
+    return pending.length === chunk.length && last instanceof RingleafError ? last : undefined;
   }
 }
 

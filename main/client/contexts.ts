@@ -1,9 +1,8 @@
 /**
  * Remembers, for each key, the context of the version that the caller last read or wrote.
  *
- * Calls that follow each other come from one caller. Calls on one key that overlap come from several, and a later write
- * could follow any of their reads. The key is then shared until each read has had its write: writes use the context on
- * which all reads agree and do not advance it, or they are refused.
+ * Calls that follow each other come from one caller. Calls on one key that overlap come from several, and nothing tells
+ * whose read a later write follows. From then on, a write of that key needs its own context.
  */
 import { RingleafError } from './error.ts';
 
@@ -12,20 +11,18 @@ const KEYS_MAX = 10_000;
 const CHARS_MAX = 4_000_000;
 
 interface Memory {
-  /** `undefined` if concurrent reads returned different versions. */
-  context: string | undefined;
-  /** Reads that no write has followed yet. */
-  readers: number;
+  context: string;
+  /** `context` comes from a read that no write has followed yet. */
+  isRead: boolean;
   running: number;
+  /** Calls have overlapped. */
   isShared: boolean;
-  /** One of the concurrent callers has written, and may write again without a read. */
-  hasWriter: boolean;
 }
 
 /** A call in progress. It must be ended exactly once. */
 export interface Use {
   /** @param context Omitted if the caller got no result. */
-  end(context?: string): void;
+  readonly end: (context?: string) => void;
 }
 
 export class Contexts {
@@ -35,12 +32,7 @@ export class Contexts {
 
   /** Starts a read whose value goes to the caller. */
   read(id: string): Use {
-    return this.#use(id, (memory, context) => {
-      if (context === undefined) return;
-      const isContested = memory.isShared && (memory.readers > 0 || memory.hasWriter);
-      this.#set(memory, isContested && memory.context !== context ? undefined : context);
-      memory.readers = isContested ? memory.readers + 1 : 1;
-    });
+    return this.#use(id, (memory, context) => this.#set(memory, context, true));
   }
 
   /**
@@ -48,32 +40,24 @@ export class Contexts {
    * @throws RingleafError `CONTEXT_REQUIRED`.
    */
   write(id: string): Use & { readonly context: string } {
-    const use = this.#use(id, (memory, context) => {
-      // After a failure the caller may repeat the write, so its read still counts.
-      if (context === undefined) return;
-      memory.readers = Math.max(memory.readers - 1, 0);
-      if (!memory.isShared) this.#set(memory, context);
-    });
-    const { context } = use.memory;
-    use.memory.hasWriter = true;
-    if (context !== undefined) return { context, end: use.end };
-    use.memory.readers = Math.max(use.memory.readers - 1, 0);
-    use.end();
+    const { memory, end } = this.#use(id, (written, context) => this.#set(written, context, false));
+    if (!memory.isShared) return { context: memory.context, end };
+    end();
     throw new RingleafError(
       'CONTEXT_REQUIRED',
-      'Concurrent calls read different versions of this key. Use update(), or a session() for each task.',
+      'Calls on this key have overlapped in this session. Use update(), pass a context, or use a session() for each task.',
     );
   }
 
   /** Starts a write that has its own context. The result is remembered unless a read still awaits its write. */
   writeApart(id: string): Use {
     return this.#use(id, (memory, context) => {
-      if (context !== undefined && !memory.isShared && memory.readers === 0) this.#set(memory, context);
+      if (!memory.isRead) this.#set(memory, context, false);
     });
   }
 
-  #use(id: string, ended: (memory: Memory, context: string | undefined) => void): Use & { readonly memory: Memory } {
-    const memory = this.#keys.get(id) ?? { context: '', readers: 0, running: 0, isShared: false, hasWriter: false };
+  #use(id: string, succeeded: (memory: Memory, context: string) => void): Use & { readonly memory: Memory } {
+    const memory = this.#keys.get(id) ?? { context: '', isRead: false, running: 0, isShared: false };
     if (!this.#keys.delete(id)) this.#chars += id.length;
     this.#keys.set(id, memory);
     memory.isShared ||= memory.running > 0;
@@ -81,18 +65,17 @@ export class Contexts {
     return {
       memory,
       end: (context) => {
-        ended(memory, context);
+        if (context !== undefined) succeeded(memory, context);
         memory.running -= 1;
-        if (memory.running === 0 && memory.readers === 0) memory.isShared = false;
-        if (memory.running === 0 && !memory.isShared) memory.hasWriter = false;
         this.#evict();
       },
     };
   }
 
-  #set(memory: Memory, context: string | undefined): void {
-    this.#chars += (context?.length ?? 0) - (memory.context?.length ?? 0);
+  #set(memory: Memory, context: string, isRead: boolean): void {
+    this.#chars += context.length - memory.context.length;
     memory.context = context;
+    memory.isRead = isRead;
   }
 
   /** A key in use stops the eviction. The end of its call resumes it. */
@@ -100,8 +83,7 @@ export class Contexts {
     while (this.#keys.size > KEYS_MAX || this.#chars > CHARS_MAX) {
       const [oldest] = this.#keys;
       if (oldest === undefined || oldest[1].running > 0) return;
-      this.#set(oldest[1], '');
-      this.#chars -= oldest[0].length;
+      this.#chars -= oldest[0].length + oldest[1].context.length;
       this.#keys.delete(oldest[0]);
     }
   }

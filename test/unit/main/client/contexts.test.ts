@@ -29,26 +29,13 @@ test('CN-5 each write follows the last read or write that succeeded', () => {
   assert.equal(written(contexts), 'e');
 });
 
-test('CN-6 after overlapping reads of one version, no write replaces another', () => {
-  const contexts = afterOverlappingReads('v', 'v', 'v');
-  assert.deepEqual([written(contexts, 'a'), written(contexts, 'b'), written(contexts, 'c')], ['v', 'v', 'v']);
-  contexts.read('k').end('all');
-  assert.deepEqual([written(contexts, 'd'), written(contexts)], ['all', 'd']);
-});
-
-test('CN-6 after overlapping reads of different versions, writes are refused until each reader has tried', () => {
-  const contexts = afterOverlappingReads('new', 'old');
-  assert.throws(() => written(contexts), REFUSED);
-  assert.throws(() => written(contexts), REFUSED);
-  contexts.read('k').end('new');
-  assert.equal(written(contexts), 'new');
-});
-
-test('CN-6 a later read does not lend its context to a reader that has yet to write', () => {
-  const contexts = afterOverlappingReads('v', 'v');
-  written(contexts, 'a');
-  contexts.read('k').end('a');
-  assert.throws(() => written(contexts), REFUSED);
+test('CN-6 once reads have overlapped, every write of that key needs its own context', () => {
+  for (const contexts of [afterOverlappingReads('v', 'v'), afterOverlappingReads('new', 'old')]) {
+    for (const _ of [1, 2, 3]) assert.throws(() => written(contexts), REFUSED);
+    contexts.read('k').end('later');
+    assert.throws(() => written(contexts), REFUSED, 'a later read does not lend its context to an earlier reader');
+    assert.equal(written(contexts, 'a', 'other key'), '');
+  }
 });
 
 test('CN-6 a read during a write does not lend its context to the writer', () => {
