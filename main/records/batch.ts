@@ -126,11 +126,12 @@ async function getAll(
 ): Promise<readonly (BatchRead | BatchFailure)[]> {
   const items: (BatchRead | BatchFailure)[] = [];
   let bytes = 0;
+  const hasRoom = (): boolean => bytes < ANSWER_BYTES_MAX && answersBytes < ANSWERS_BYTES_MAX;
   try {
-    while (items.length < keys.length && bytes < ANSWER_BYTES_MAX && answersBytes < ANSWERS_BYTES_MAX) {
+    while (items.length < keys.length && hasRoom()) {
       const slice = keys.slice(items.length, items.length + SLICE_KEYS);
       for (const item of await Promise.all(slice.map((key) => getOne(engine, options, key)))) {
-        if (bytes >= ANSWER_BYTES_MAX) break;
+        if (!hasRoom()) break;
         const size = sizeOf(item);
         bytes += size;
         answersBytes += size;

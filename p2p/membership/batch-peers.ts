@@ -1,6 +1,6 @@
 /**
  * Knows which peers understand `batch` messages. Releases up to 0.2 drop unknown messages, so a peer gets single ones
- * until it has said otherwise on the current connection. It is asked only when there is something to merge.
+ * until it has said otherwise on the current connection. It is queried only when there is something to merge.
  *
  *     A ── accepts-batches ──────────► B      both now send batches
  *     A ◄── accepts-batches, reply ─── B
@@ -9,26 +9,26 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** A quarantined peer does not answer, so the question is repeated. The pauses grow, since older peers log each one. */
+/** A quarantined peer does not answer, so the query is repeated. The pauses grow, since older peers log each one. */
 const FIRST_PAUSE_MS = 2_000;
 const PAUSE_GROWTH = 4;
 
 export class BatchPeers {
   readonly #kernel: Kernel;
   readonly #accepting = new Set<MemberId>();
-  readonly #asked = new Map<MemberId, { readonly atMs: number; readonly pauseMs: number }>();
+  readonly #queried = new Map<MemberId, { readonly atMs: number; readonly pauseMs: number }>();
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** Asks the peer if the answer is not known. */
+  /** Queries the peer if the answer is not known. */
   accepts(member: MemberId): boolean {
     if (this.#accepting.has(member)) return true;
     const { nowMs } = this.#kernel.now;
-    const asked = this.#asked.get(member);
-    if (asked === undefined || nowMs - asked.atMs >= asked.pauseMs) {
-      this.#asked.set(member, { atMs: nowMs, pauseMs: asked ? asked.pauseMs * PAUSE_GROWTH : FIRST_PAUSE_MS });
+    const queried = this.#queried.get(member);
+    if (queried === undefined || nowMs - queried.atMs >= queried.pauseMs) {
+      this.#queried.set(member, { atMs: nowMs, pauseMs: queried ? queried.pauseMs * PAUSE_GROWTH : FIRST_PAUSE_MS });
       this.#kernel.send(member, 'quorum', { kind: 'accepts-batches', isReply: false });
     }
     return false;
@@ -42,6 +42,6 @@ export class BatchPeers {
   /** Call when a connection opens or closes, since the peer may have restarted as another release. */
   forget(member: MemberId): void {
     this.#accepting.delete(member);
-    this.#asked.delete(member);
+    this.#queried.delete(member);
   }
 }

@@ -6,6 +6,8 @@ import type { KeyCommand, Outcome } from '../kernel/commands.ts';
 
 export interface Batch {
   readonly commands: readonly KeyCommand[];
+  /** How many keys the command counts as while it runs. */
+  readonly slotsOf: (command: KeyCommand) => number;
   /** Must call `respond` once, now or in a later step. */
   readonly start: (command: KeyCommand, respond: (outcome: Outcome) => void) => void;
   readonly done: (outcomes: readonly Outcome[]) => void;
@@ -51,19 +53,21 @@ export class BatchQueue {
   }
 
   #startNext(progress: Progress): void {
-    const { commands, start, done } = progress.batch;
+    const { commands, slotsOf, start, done } = progress.batch;
     const index = progress.started;
     const command = commands[index];
     if (command === undefined) return;
     progress.started += 1;
     if (progress.started < commands.length) this.#waiting.push(progress);
-    this.#running += 1;
+    const slots = slotsOf(command);
     start(command, (outcome) => {
       progress.outcomes[index] = outcome;
       progress.answered += 1;
-      this.#running -= 1;
+      this.#running -= slots;
       if (progress.answered === commands.length) done(progress.outcomes);
       this.#startWaiting();
     });
+    // Counted last, so that a command that throws takes no slot.
+    this.#running += slots;
   }
 }

@@ -7,7 +7,15 @@ import { toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import type { LiveTyping } from '../gossip/live-typing.ts';
 import type { MergePresence } from '../gossip/merge-presence.ts';
-import type { BatchCommand, Command, MemberRefusal, Outcome, Refusal, WriteOutcome } from '../kernel/commands.ts';
+import type {
+  BatchCommand,
+  Command,
+  KeyCommand,
+  MemberRefusal,
+  Outcome,
+  Refusal,
+  WriteOutcome,
+} from '../kernel/commands.ts';
 import type { Token } from '../kernel/events.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { Usage } from '../kernel/reservations.ts';
@@ -73,6 +81,10 @@ type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K 
 /** Commands that a member refuses once it is out of the team. */
 const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set(['put', 'set-bucket', 'import', 'import-bucket', 'repair']);
 
+const OVERLOADED: Refusal = { kind: 'overloaded', message: 'too many requests are under way; try again' };
+/** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
+const WHOLE_READS_PER_PEER = 16;
+
 export class ClientRequests {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -110,9 +122,29 @@ export class ClientRequests {
     if (command.kind !== 'batch') return this.#start(reservation, command, respond);
     this.#batches.add({
       commands: command.commands,
-      start: (one, answer) => this.#start(reservation, one, answer),
+      slotsOf: (one) => this.#slotsOf(one),
+      start: (one, answer) => this.#startInBatch(reservation, one, answer),
       done: (outcomes) => respond({ kind: 'batch', outcomes }),
     });
+  }
+
+  /** The values that a batch has read stay in memory until its last key is answered. */
+  #startInBatch(reservation: Reservation, command: KeyCommand, respond: (outcome: Outcome) => void): void {
+    if (!isRead(command)) return this.#start(reservation, command, respond);
+    if (this.#load.bytes > this.#kernel.config.requestsBytesMax) return respond(OVERLOADED);
+    this.#start(reservation, command, (outcome) => {
+      reservation.grow(valueBytesIn(outcome));
+      respond(outcome);
+    });
+  }
+
+  /** A key that is stored here is read from peers by its hash. Any other may come whole, from one of its owners. */
+  #slotsOf(command: KeyCommand): number {
+    if (!isRead(command)) return 1;
+    const { primaries } = this.#team.preferenceList(this.#team.keyRef(command.bucket, command.key));
+    if (primaries.includes(this.#team.self)) return 1;
+    const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive').length;
+    return Math.ceil(this.#kernel.config.batchKeysAtOnce / (WHOLE_READS_PER_PEER * Math.max(1, alive)));
   }
 
   /** Runs a single request, or one key of a batch. */
@@ -206,9 +238,7 @@ export class ClientRequests {
     const { requests } = this.#load;
     const hasBytes = requests === 0 || this.#load.bytes + bytes <= requestsBytesMax;
     const hasKeys = keys === 0 || this.#batchKeys === 0 || this.#batchKeys + keys <= batchKeysMax;
-    return requests < requestsMax && hasBytes && hasKeys
-      ? undefined
-      : { kind: 'overloaded', message: 'too many requests are under way; try again' };
+    return requests < requestsMax && hasBytes && hasKeys ? undefined : OVERLOADED;
   }
 
   /** Refuses what this member may not do while it is quarantined, leaving or out of the team. */
@@ -379,6 +409,18 @@ function weightOf(command: Command | BatchCommand): number {
   if (command.kind === 'batch') return command.commands.reduce((sum, one) => sum + weightOf(one), 0);
   if (command.kind === 'put') return command.value?.length ?? 0;
   return command.kind === 'import' ? command.siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0) : 0;
+}
+
+function isRead({ kind }: KeyCommand): boolean {
+  return kind !== 'put' && kind !== 'import';
+}
+
+function valueBytesIn(outcome: Outcome): number {
+  if (outcome.kind !== 'read' && outcome.kind !== 'exported' && outcome.kind !== 'history') return 0;
+  let bytes = 0;
+  for (const { value } of outcome.siblings) bytes += value?.length ?? 0;
+  if (outcome.kind === 'history') for (const { value } of outcome.versions) bytes += value?.length ?? 0;
+  return bytes;
 }
 
 export function parseQuorum(text: string): WriteQuorumSpec {

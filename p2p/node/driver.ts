@@ -24,7 +24,7 @@ import { decodeMessage, encodeInPieces, encodeMessage } from '../wire/codec.ts';
 import type { Message } from '../wire/message.ts';
 import type { WritesSnapshot } from '../writes/confirmations.ts';
 import { Node, REMEMBERED_ROWS } from './node.ts';
-import { TurnRequests } from './turn-requests.ts';
+import { type Respond, TurnRequests } from './turn-requests.ts';
 
 export interface DriverInit {
   readonly team: Team;
@@ -73,7 +73,7 @@ export class Driver {
   readonly gate: Gate;
   readonly #init: DriverInit;
   readonly #node: Node;
-  readonly #replies = new Map<Token, (outcome: Outcome) => void>();
+  readonly #replies = new Map<Token, Respond>();
   #onElsewhere: ((name: ElsewhereNotice['name']) => void) | undefined;
   readonly #listeners = new Set<(notice: Notice) => void>();
   #transport: Transport | undefined;
@@ -143,9 +143,9 @@ export class Driver {
   /** Expected failures are outcomes; only a bug rejects. */
   execute(command: Command): Promise<Outcome> {
     if (this.#isStopped) return Promise.resolve({ kind: 'overloaded', message: 'this member is stopping' });
-    return new Promise((resolve) => {
+    return new Promise((resolve, reject) => {
       const isFirst = this.#turn.isEmpty;
-      this.#turn.add(command, resolve);
+      this.#turn.add(command, (outcome) => (outcome instanceof Error ? reject(outcome) : resolve(outcome)));
       // Requests for keys wait for the end of the turn. Any other starts at once, after those before it.
       if (!isKeyCommand(command)) this.#feedRequests();
       else if (isFirst) this.#init.clock.afterTurn(() => this.#feedRequests());
@@ -332,12 +332,22 @@ export class Driver {
   }
 
   #feedRequests(): void {
-    const events = this.#turn.take().map(({ command, respond }): Event => {
+    const events = this.#turn.take().map(({ command, respond }) => {
       this.#token += 1;
       this.#replies.set(this.#token, respond);
-      return { kind: 'client', token: this.#token, command };
+      return { kind: 'client', token: this.#token, command } as const;
     });
-    if (events.length > 0) this.#feedAll(events);
+    if (events.length === 0) return;
+    try {
+      this.#feedAll(events);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      // Some of the requests may have started. All fail, so that the member survives and no caller waits forever.
+      for (const { token } of events) {
+        this.#replies.get(token)?.(error);
+        this.#replies.delete(token);
+      }
+    }
   }
 
   #receive(from: MemberId, frame: Uint8Array): void {

@@ -3,7 +3,8 @@ import { BATCH_KEYS_MAX } from '../bounds.ts';
 import type { BatchCommand, Command, KeyCommand, Outcome } from '../kernel/commands.ts';
 import { isKeyCommand } from '../kernel/commands.ts';
 
-type Respond = (outcome: Outcome) => void;
+/** Receives an `Error` if a bug has made the request's step throw. */
+export type Respond = (outcome: Outcome | Error) => void;
 
 export interface TurnRequest {
   readonly command: Command | BatchCommand;
@@ -48,8 +49,8 @@ export class TurnRequests {
     this.#requests.push({
       command: { kind: 'batch', commands: open.commands },
       respond: (outcome) => {
-        for (const [index, respond] of open.responds.entries())
-          respond((outcome.kind === 'batch' ? outcome.outcomes[index] : undefined) ?? outcome);
+        const outcomes = 'outcomes' in outcome ? outcome.outcomes : [];
+        for (const [index, respond] of open.responds.entries()) respond(outcomes[index] ?? outcome);
       },
     });
     return open;

@@ -286,3 +286,20 @@ test('SC-177 hinted handoff sends a page of hints in one message, which is one c
   assert.deepEqual(frames['cleo'], [...times(page, 1), page, page]);
   assert.deepEqual(commits['cleo']?.slice(-2), [page, page]);
 });
+
+test('AC-26 at most 16 reads of a batch wait for whole objects from one owner', () => {
+  const lab = team();
+  lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { n: 1, r: 1, w: 1 } });
+  lab.run(10_000);
+  const keys = keysOf('far', 150);
+  batch(lab, keys.map(put));
+  const waiting = new Map<string, number>();
+  let most = 0;
+  lab.onMessage = (from, to, { kind }) => {
+    if (kind === 'read') waiting.set(to, (waiting.get(to) ?? 0) + 1);
+    if (kind === 'read-reply') waiting.set(from, (waiting.get(from) ?? 0) - 1);
+    most = Math.max(most, ...waiting.values());
+  };
+  assert.deepEqual(batch(lab, keys.map(get)).map(valuesOf), keys);
+  assert.ok(most > 1 && most <= 16, `${most} reads waited`);
+});

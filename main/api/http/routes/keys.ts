@@ -94,7 +94,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         id: 'put',
         summary: 'Write a value or a file',
         description:
-          'The body and its content type are stored as sent. Without `X-Causal-Context`, it becomes a sibling of existing values.',
+          'The body is stored as sent. If the content type is missing, or claims a form that the body is not, the member derives it from the key and the body. Without `X-Causal-Context`, it becomes a sibling of existing values.',
         call: 'put',
         query: PUT_QUERY,
         parameters: UPLOAD_PARAMETER,

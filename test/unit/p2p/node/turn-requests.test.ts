@@ -83,3 +83,23 @@ test('AC-25 the large objects of a step are handed to the engine before more are
   );
   assert.deepEqual(readsAtAnswer, [2, 3, 4, 5, 6, 6]);
 });
+
+test('AC-24 a bug in the start of a request rejects the requests of its turn, and later ones work', async (context) => {
+  const { engine } = await alone(context, { batchKeysAtOnce: 1 });
+  const broken = Object.defineProperty(put('a'), 'contentType', { get: () => assert.fail('a bug'), enumerable: false });
+  const batch = Symbol('batch');
+  await assert.rejects(engine.execute(Object.assign(broken, { batch })), /a bug/);
+  assert.equal((await inBatches(engine).execute(put('b'))).kind, 'written');
+});
+
+test('AC-26 a batch reads no more once its values fill the memory of requests', async (context) => {
+  const { engine } = await alone(context, { batchKeysAtOnce: 1, requestsBytesMax: 2.5 * MIB });
+  const names = keys(5);
+  for (const key of names) await engine.execute(put(key, new Uint8Array(MIB)));
+  const batched = inBatches(engine);
+  const outcomes = await Promise.all(names.map((key) => batched.execute({ kind: 'get', bucket: 'b', key })));
+  assert.deepEqual(
+    outcomes.map(({ kind }) => kind),
+    ['read', 'read', 'read', 'overloaded', 'overloaded'],
+  );
+});
