@@ -73,7 +73,7 @@ export class SimMember {
   readonly #answers = new Map<number, Answer>();
   readonly #answered = new Set<number>();
   readonly #backlog: (readonly Event[])[] = [];
-  /** The keys of all batches so far. */
+  /** The keys of all batches so far. An import counts once for each of its timeouts. */
   readonly #batchKeys = { sent: 0, answered: 0 };
   #token = 0;
   #boot = 0;
@@ -271,17 +271,18 @@ export class SimMember {
       this.#expect(token, command.kind, () => timeoutOf(command));
       return { kind: 'client', token, command };
     }
-    const { length } = command.commands;
+    const slots = command.commands.map((one) => Math.ceil(timeoutOf(one) / DEFAULT_TIMEOUT_MS));
+    const total = slots.reduce((sum, count) => sum + count, 0);
     const before = this.#batchKeys.answered;
-    this.#batchKeys.sent += length;
+    this.#batchKeys.sent += total;
     this.#answers.set(token, (outcome) => {
-      this.#batchKeys.answered += length;
+      this.#batchKeys.answered += total;
       answer(outcome);
     });
     // A key's timeout begins when the key starts, which may be after all keys of the batches that overlap with its own.
     const rounds = (): number =>
       Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
-    this.#expect(token, command.kind, () => rounds() * DEFAULT_TIMEOUT_MS);
+    this.#expect(token, command.kind, () => (rounds() + Math.max(1, ...slots) - 1) * DEFAULT_TIMEOUT_MS);
     return { kind: 'client', token, command };
   }
 
@@ -424,6 +425,8 @@ export class SimMember {
 }
 
 function timeoutOf(command: Command): number {
+  // An import reads the key and then writes each sibling in turn, and each of these has its own timeout.
+  if (command.kind === 'import') return (1 + command.siblings.length) * DEFAULT_TIMEOUT_MS;
   return ('timeoutMs' in command ? command.timeoutMs : undefined) ?? DEFAULT_TIMEOUT_MS;
 }
 

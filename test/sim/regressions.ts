@@ -270,7 +270,10 @@ const BEFORE_BATCHES: readonly Regression[] = [
   },
 ];
 
-export const REGRESSIONS: readonly Regression[] = BEFORE_BATCHES.map(({ more, ...one }) => ({
-  ...one,
-  more: { ...more, batches: false },
-}));
+export const REGRESSIONS: readonly Regression[] = [
+  ...BEFORE_BATCHES.map(({ more, ...one }) => ({ ...one, more: { ...more, batches: false } })),
+  {
+    seed: 1728,
+    found: 'no fault of the engine: the simulator allowed one timeout for the read and the write of an import',
+  },
+];
