@@ -1,5 +1,5 @@
 /**
- * Adapts V8's garbage collection to file transfers, which allocate many large buffers and few objects.
+ * Adapts V8's garbage collection to bursts of requests, and to file transfers, which allocate many large buffers.
  *
  * By default V8 starts a minor collection only after 128 MiB of new buffers, but counts them against the limit of the
  * old generation, which in a quiet process is a few MiB away. A transfer then causes a full collection for every few
@@ -14,6 +14,9 @@ const FLAGS: readonly string[] = [
   '--scavenger-max-new-space-capacity-mb=3',
   // The old generation may double between full collections. More would save time, but glibc keeps the peak.
   '--heap-growing-percent=100',
+  // A burst of requests outlives one minor collection. V8 would then allocate all later requests in the old generation,
+  // where they keep everything that they refer to alive until a full collection.
+  '--no-allocation-site-pretenuring',
   // Opening the search index does not make V8 optimize SQLite, which costs 15 MiB. Real indexing still does.
   '--wasm-tiering-budget=200000000',
 ];

@@ -16,6 +16,7 @@ import type { Notice, Outcome } from './commands.ts';
 import type { Effect, Now, StoreAnswer, StoreFailure, StoreQuery, Token } from './events.ts';
 import { Calendar } from './calendar.ts';
 import { Outbox } from './outbox.ts';
+import { PendingMap } from './pending-map.ts';
 import { Reservations } from './reservations.ts';
 import { TimerQueue } from './timer-queue.ts';
 
@@ -99,8 +100,8 @@ export class Kernel {
   readonly #outbox: Outbox<CommitDone>;
   #token = 0;
   #request: number;
-  readonly #waiting = new Map<Token, Continuation>();
-  readonly #requests = new Map<number, PendingRequest>();
+  readonly #waiting = new PendingMap<Token, Continuation>();
+  readonly #requests = new PendingMap<number, PendingRequest>();
   /** When a long transfer to or from each peer last made progress. */
   readonly #movingMs = new Map<MemberId, number>();
 
@@ -186,7 +187,7 @@ export class Kernel {
   request(to: MemberId, lane: Lane, message: RequestBody, done: Replied): number {
     this.#request += 1;
     const id = this.#request;
-    this.#requests.set(id, { to, lane, message, done: this.reservations.bound(done), sentMs: this.now.nowMs });
+    this.#requests.add(id, { to, lane, message, done: this.reservations.bound(done), sentMs: this.now.nowMs });
     if (this.#peers.maySend(message) && this.#peers.isConnected(to)) this.#outbox.send(to, lane, { ...message, id });
     else this.after(0, () => this.#lose(id));
     return id;
@@ -199,7 +200,7 @@ export class Kernel {
 
   /** Cancels a request without calling its callback. */
   forget(requestId: number): void {
-    this.#requests.delete(requestId);
+    this.#requests.take(requestId);
   }
 
   /** Records a foreground request. */
@@ -267,7 +268,7 @@ export class Kernel {
   finishRequest(from: MemberId, reply: ReplyMessage): void {
     const pending = this.#requests.get(reply.id);
     if (pending === undefined || pending.to !== from) return;
-    this.#requests.delete(reply.id);
+    this.#requests.take(reply.id);
     const tookMs = this.now.nowMs - pending.sentMs;
     this.#peers.replied(from, reply.kind, tookMs);
     const isOverloaded = reply.kind === 'overloaded-reply';
@@ -301,21 +302,18 @@ export class Kernel {
   }
 
   #lose(requestId: number): void {
-    const pending = this.#requests.get(requestId);
-    this.#requests.delete(requestId);
-    pending?.done(undefined, false);
+    this.#requests.take(requestId)?.done(undefined, false);
   }
 
   #await(continuation: Continuation): Token {
     this.#token += 1;
-    this.#waiting.set(this.#token, continuation);
+    this.#waiting.add(this.#token, continuation);
     return this.#token;
   }
 
   #take(token: Token): Continuation {
-    const continuation = this.#waiting.get(token);
+    const continuation = this.#waiting.take(token);
     invariant(continuation !== undefined, `token ${token} is not waited for`);
-    this.#waiting.delete(token);
     return continuation;
   }
 }

@@ -30,7 +30,8 @@ export class Outbox<Done> {
   openCommit: OpenCommit<Done> | undefined;
   readonly #acceptsBatches: (member: MemberId) => boolean;
   #effects: Effect[] = [];
-  readonly #open: Readonly<Record<Lane, Map<MemberId, OpenMessages>>> = { quorum: new Map(), bulk: new Map() };
+  /** Made anew in each step that sends, since a long-lived `Map` retains its former values (`pending-map.ts`). */
+  #open: Readonly<Record<Lane, Map<MemberId, OpenMessages>>> | undefined;
 
   constructor(acceptsBatches: (member: MemberId) => boolean) {
     this.#acceptsBatches = acceptsBatches;
@@ -42,6 +43,7 @@ export class Outbox<Done> {
   }
 
   send(to: MemberId, lane: Lane, message: Message): void {
+    this.#open ??= { quorum: new Map(), bulk: new Map() };
     const opened = this.#open[lane];
     if (isBatchable(message)) {
       const bytes = payloadBytes(message);
@@ -63,8 +65,7 @@ export class Outbox<Done> {
     const effects = this.#effects;
     this.#effects = [];
     this.openCommit = undefined;
-    if (this.#open.quorum.size > 0) this.#open.quorum.clear();
-    if (this.#open.bulk.size > 0) this.#open.bulk.clear();
+    this.#open = undefined;
     return effects;
   }
 }

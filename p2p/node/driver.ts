@@ -10,6 +10,7 @@ import type { Transfer } from '../handoff/partition-fetcher.ts';
 import type { Command, ElsewhereNotice, Notice, Outcome } from '../kernel/commands.ts';
 import { isKeyCommand } from '../kernel/commands.ts';
 import type { Effect, Event, StoreAnswer, StoreFailure, StoreQuery, Token } from '../kernel/events.ts';
+import { PendingMap } from '../kernel/pending-map.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/local-member.ts';
 import { encodeRecords } from '../membership/roster.ts';
@@ -73,7 +74,7 @@ export class Driver {
   readonly gate: Gate;
   readonly #init: DriverInit;
   readonly #node: Node;
-  readonly #replies = new Map<Token, Respond>();
+  readonly #replies = new PendingMap<Token, Respond>();
   #onElsewhere: ((name: ElsewhereNotice['name']) => void) | undefined;
   readonly #listeners = new Set<(notice: Notice) => void>();
   #transport: Transport | undefined;
@@ -325,16 +326,14 @@ export class Driver {
   stop(): void {
     this.#isStopped = true;
     this.#feedRequests();
-    for (const [token, resolve] of this.#replies) {
-      this.#replies.delete(token);
-      resolve({ kind: 'overloaded', message: 'this member is stopping' });
-    }
+    for (const [token] of this.#replies)
+      this.#replies.take(token)?.({ kind: 'overloaded', message: 'this member is stopping' });
   }
 
   #feedRequests(): void {
     const events = this.#turn.take().map(({ command, respond }) => {
       this.#token += 1;
-      this.#replies.set(this.#token, respond);
+      this.#replies.add(this.#token, respond);
       return { kind: 'client', token: this.#token, command } as const;
     });
     if (events.length === 0) return;
@@ -343,10 +342,7 @@ export class Driver {
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       // Some of the requests may have started. All fail, so that the member survives and no caller waits forever.
-      for (const { token } of events) {
-        this.#replies.get(token)?.(error);
-        this.#replies.delete(token);
-      }
+      for (const { token } of events) this.#replies.take(token)?.(error);
     }
   }
 
@@ -442,9 +438,7 @@ export class Driver {
         );
         return undefined;
       case 'reply':
-        this.#replies.get(effect.token)?.(effect.outcome);
-        this.#replies.delete(effect.token);
-        return undefined;
+        return this.#replies.take(effect.token)?.(effect.outcome);
       case 'notify':
         if (effect.notice.kind === 'elsewhere') this.#onElsewhere?.(effect.notice.name);
         else for (const listener of this.#listeners) listener(effect.notice);

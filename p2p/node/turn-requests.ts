@@ -18,7 +18,7 @@ interface OpenBatch {
 
 export class TurnRequests {
   #requests: TurnRequest[] = [];
-  readonly #open = new Map<symbol, OpenBatch>();
+  #open = new Map<symbol, OpenBatch>();
 
   get isEmpty(): boolean {
     return this.#requests.length === 0;
@@ -39,7 +39,7 @@ export class TurnRequests {
   take(): readonly TurnRequest[] {
     const requests = this.#requests;
     this.#requests = [];
-    this.#open.clear();
+    this.#open = new Map();
     return requests;
   }
 

@@ -16,6 +16,7 @@ import { latestStamp } from '../causality/stamp.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { CommitResult, Kernel } from '../kernel/kernel.ts';
+import { PendingMap } from '../kernel/pending-map.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
 import { PARTS_BUCKET } from '../ports.ts';
@@ -123,7 +124,7 @@ export class Replica {
   readonly #fencing: Fencing;
   readonly #on: ReplicaEvents;
   /** By key id: the mutations waiting behind the one in flight. */
-  readonly #queues = new Map<string, { readonly ref: KeyRef; readonly waiting: (() => void)[] }>();
+  readonly #queues = new PendingMap<string, { readonly ref: KeyRef; readonly waiting: (() => void)[] }>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, reserve: DiskReserve, on: ReplicaEvents) {
     this.reserve = reserve;
@@ -136,7 +137,7 @@ export class Replica {
   /** Counts the keys with a mutation in flight, and the mutations queued behind them. */
   load(): { readonly lockedKeys: number; readonly queuedMutations: number } {
     let queuedMutations = 0;
-    for (const { waiting } of this.#queues.values()) queuedMutations += waiting.length;
+    for (const [, { waiting }] of this.#queues) queuedMutations += waiting.length;
     return { lockedKeys: this.#queues.size, queuedMutations };
   }
 
@@ -146,7 +147,7 @@ export class Replica {
       queue.waiting.push(this.#kernel.reservations.held(() => this.#run(mutation)));
       return;
     }
-    this.#queues.set(mutation.ref.id, { ref: mutation.ref, waiting: [] });
+    this.#queues.add(mutation.ref.id, { ref: mutation.ref, waiting: [] });
     this.#run(mutation);
   }
 
@@ -209,7 +210,7 @@ export class Replica {
 
   /** Calls `done` once all currently pending mutations have been committed or have failed. */
   settled(done: () => void): void {
-    const busy = [...this.#queues.values()].map(({ ref }) => ref);
+    const busy = [...this.#queues].map(([, { ref }]) => ref);
     forEachLimit(busy, Math.max(1, busy.length), (ref, next) => this.afterWrites(ref, next), done);
   }
 
@@ -368,7 +369,7 @@ export class Replica {
   #finish(mutation: Mutate, result: CommitResult, changed: Changed): void {
     const queue = this.#queues.get(mutation.ref.id);
     const next = queue?.waiting.shift();
-    if (next === undefined) this.#queues.delete(mutation.ref.id);
+    if (next === undefined) this.#queues.take(mutation.ref.id);
     mutation.done(result, changed);
     next?.();
   }

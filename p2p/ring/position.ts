@@ -31,7 +31,7 @@ export function hashPosition(text: string): Position {
 
 /** Size of the key cache. Several parts of the engine resolve the same key for each write. */
 const KNOWN_MAX = 1_024;
-const known = new Map<string, { readonly ref: KeyRef; readonly partitions: number }>();
+let known = new Map<string, { readonly ref: KeyRef; readonly partitions: number }>();
 
 /** @param partitions The team's partition count. */
 export function keyRef(bucket: BucketName, key: string, partitions: number): KeyRef {
@@ -41,7 +41,8 @@ export function keyRef(bucket: BucketName, key: string, partitions: number): Key
   const position = hashPosition(id);
   const { partition, leaf } = arcOf(position, partitions);
   const ref: KeyRef = { bucket, key, id, position, partition, leaf };
-  if (known.size >= KNOWN_MAX) known.clear();
+  // A cleared `Map` would retain its entries until the next full garbage collection.
+  if (known.size >= KNOWN_MAX) known = new Map();
   known.set(id, { ref, partitions });
   return ref;
 }

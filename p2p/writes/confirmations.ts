@@ -16,6 +16,7 @@
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../causality/causal-context.ts';
+import { PendingMap } from '../kernel/pending-map.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { PARTS_BUCKET } from '../ports.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
@@ -57,7 +58,7 @@ export class Confirmations {
   /** By key, the latest settled but unconfirmed write. Least recently checked first. */
   readonly #byKey = new Map<string, Confirmation>();
   /** By key, the writes still awaiting acks. */
-  readonly #open = new Map<string, Set<Confirmation>>();
+  readonly #open = new PendingMap<string, Set<Confirmation>>();
   /**
    * When the ring used to compute `wanted` last changed. Comparing times also detects a change back to an earlier ring.
    */
@@ -87,7 +88,7 @@ export class Confirmations {
     };
     this.#underWay += 1;
     const others = this.#open.get(ref.id);
-    if (others === undefined) this.#open.set(ref.id, new Set([begun]));
+    if (others === undefined) this.#open.add(ref.id, new Set([begun]));
     else others.add(begun);
     this.#closeIfEnough(begun);
     return begun;
@@ -187,7 +188,7 @@ export class Confirmations {
     if (this.#ringChangedMs === ringChangedMs && this.#revision === revision) return;
     this.#ringChangedMs = ringChangedMs;
     this.#revision = revision;
-    for (const waiting of [...this.#byKey.values(), ...[...this.#open.values()].flatMap((open) => [...open])]) {
+    for (const waiting of [...this.#byKey.values(), ...[...this.#open].flatMap(([, open]) => [...open])]) {
       waiting.wanted = this.#wanted(waiting.ref);
       this.#closeIfEnough(waiting);
     }
@@ -208,7 +209,7 @@ export class Confirmations {
     const { id } = confirmation.ref;
     const open = this.#open.get(id);
     open?.delete(confirmation);
-    if (open?.size === 0) this.#open.delete(id);
+    if (open?.size === 0) this.#open.take(id);
   }
 
   /** The higher requirement of the current and the pending ring, since a joining device may stay offline for long. */
