@@ -93,9 +93,10 @@ describe('the client', TIMEOUT, () => {
   it('CN-6 tasks that share a client keep each other’s writes', async () => {
     const carts = client.bucket<string[]>('tasks', { resolve: union });
     await carts.put('k', []);
-    const [a, b] = await Promise.all([carts.get('k'), carts.get('k')]);
-    await carts.put('k', [...a!, 'a']);
-    await carts.put('k', [...b!, 'b']);
+    await Promise.all([carts.get('k'), carts.get('k')]);
+    await assert.rejects(carts.put('k', ['a']), { code: 'CONTEXT_REQUIRED' });
+    const { context } = await carts.read('k');
+    for (const item of ['a', 'b']) await carts.put('k', [item], { context });
     assert.deepEqual(await carts.get('k'), ['a', 'b']);
     const counts = client.bucket<number>('tasks');
     await Promise.all(Array.from({ length: 20 }, () => counts.update('n', (count = 0) => count + 1)));
