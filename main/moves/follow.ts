@@ -2,21 +2,14 @@
  * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
  * then removed. A late deletion is dropped: the move wins. A new note at the old key stays.
  */
-import {
-  EMPTY_CONTEXT,
-  union,
-  unionOf,
-  type CausalContext,
-  type ReadOutcome,
-  type ReadSibling,
-} from '../../p2p/index.ts';
+import { union, unionOf, type CausalContext, type ReadOutcome, type ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import { carry } from './carry.ts';
-import { counted, marksFor } from './counted.ts';
+import { aligned, counted, marksFor } from './counted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import { arrivalsIn, covering, departureMark, departuresIn } from './marks.ts';
 import type { Move, MovePorts } from './move-log.ts';
-import { DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
+import { type Content, DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
 
 export interface Followed {
   /**
@@ -77,13 +70,25 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     covering(replaced),
     ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
   ]);
-  // The departures may rename the keeper's stay.
-  const marks = keeper && (await marksFor(ports, name, past, await counted(ports, name, keeper)));
-  await writeStep(ports, name, keeper ?? DEPARTED, {
-    id: replaced.map(({ dot }) => dot),
-    past: union(past, marks ?? EMPTY_CONTEXT),
-  });
+  const next = keeper === undefined ? { content: DEPARTED, past } : await rewritten(ports, name, keeper, past);
+  await writeStep(ports, name, next.content, { id: replaced.map(({ dot }) => dot), past: next.past });
   return 'changed';
+}
+
+/**
+ * The version that a sibling becomes if it is written again with a larger context. The departures in that context may
+ * rename its stay. Movements that were marked under the new name then count as included, so the value must have them.
+ */
+async function rewritten(
+  ports: MovePorts,
+  name: KeyName,
+  keeper: ReadSibling,
+  context: CausalContext,
+): Promise<{ readonly content: Content; readonly past: CausalContext }> {
+  const before = await counted(ports, name, keeper);
+  const past = union(context, await marksFor(ports, name, context, before));
+  const after = await counted(ports, name, { ...keeper, past });
+  return { content: aligned(before, [after]).version, past };
 }
 
 /** The base counts too: the latest common ancestor may be a note that had this key before. */

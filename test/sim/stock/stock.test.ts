@@ -6,7 +6,7 @@ import { runStock } from './run-seed.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
 /** Each of these seeds once found a bug. */
-const REGRESSIONS = [26, 38, 49, 73, 76];
+const REGRESSIONS = [26, 38, 49, 73, 76, 143];
 
 test(`CT-1 seeds 1 to ${SEEDS} count every change once`, async () => {
   let retries = 0;
