@@ -17,6 +17,7 @@ import type {
 import { inBatches } from '../engine/batches.ts';
 import { engineOf } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
+import { UNSIZED_KEYS } from '../engine/groups.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { typeOfName } from '../formats/name-type.ts';
 import { toKey } from '../formats/names.ts';
@@ -27,8 +28,6 @@ import { BATCH_BYTES_MAX } from './batch-params.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { missingKey } from './missing-key.ts';
 
-/** The size of a value is unknown until it is read, so gets run in slices. */
-const SLICE_KEYS = 64;
 /** Once the values of an answer reach this size, its remaining gets fail with `VALUE_TOO_LARGE`. */
 const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
 /** Once the values of all unfinished answers reach this size, further gets fail with `OVERLOADED`. */
@@ -129,7 +128,7 @@ async function getAll(
   const hasRoom = (): boolean => bytes < ANSWER_BYTES_MAX && answersBytes < ANSWERS_BYTES_MAX;
   try {
     while (items.length < keys.length && hasRoom()) {
-      const slice = keys.slice(items.length, items.length + SLICE_KEYS);
+      const slice = keys.slice(items.length, items.length + UNSIZED_KEYS);
       for (const item of await Promise.all(slice.map((key) => getOne(engine, options, key)))) {
         if (!hasRoom()) break;
         const size = sizeOf(item);
