@@ -34,6 +34,7 @@ export type * from './files.ts';
 export type * from './history.ts';
 export type * from './http.ts';
 export type * from './ids.ts';
+export type * from './imports.ts';
 export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
