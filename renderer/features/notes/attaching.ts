@@ -4,7 +4,7 @@
 import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { visible } from '../../../main/shared/visible.ts';
-import { toWritten } from '../text/table-text.ts';
+import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { isInCell } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
 import { t } from './messages.ts';

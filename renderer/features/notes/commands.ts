@@ -11,7 +11,8 @@ import {
 import type { SyntaxNode } from '@lezer/common';
 import { separatorsForText, type Separators } from './blank-lines.ts';
 import { lineSyntaxOf, type LineSyntax } from './line-syntax.ts';
-import { cellsIn, isRuler, newTable } from '../text/table-text.ts';
+import { newTable } from '../../../main/shared/markdown-table.ts';
+import { cellsIn, isRuler } from '../text/table-text.ts';
 
 export type SpanKind = 'strong' | 'emphasis' | 'gone' | 'code';
 export type LineKind = 'text' | 'h1' | 'h2' | 'h3' | 'bullet' | 'number' | 'tick' | 'quote';

@@ -2,6 +2,7 @@
  * Extracts the pictures of pasted HTML. Their bytes come from data URLs or, for word processors, from the clipboard's
  * RTF. Pictures with only a web address are never fetched.
  */
+import { webPicture } from '../../../main/shared/html/to-markdown.ts';
 
 export interface PastedPicture {
   readonly type: string;
@@ -52,12 +53,10 @@ export class PictureCollector {
       const picture = pictureIn(src);
       return picture === undefined || picture.bytes.length <= DOT_BYTES_MAX ? words : this.#mark(picture);
     }
-    if (/^https?:/i.test(src) && URL.canParse(src)) {
-      this.linked += 1;
-      return `![${words}](${new URL(src).href.replaceAll('(', '%28').replaceAll(')', '%29')})`;
-    }
-    this.#missing += 1;
-    return words;
+    const linked = webPicture(src, words);
+    if (linked === undefined) this.#missing += 1;
+    else this.linked += 1;
+    return linked ?? words;
   }
 
   /** Removes the placeholders, and returns the offset of each picture. */

@@ -5,7 +5,7 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
-import { toWritten } from '../text/table-text.ts';
+import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { isInCell } from './commands.ts';
 import { fromHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';

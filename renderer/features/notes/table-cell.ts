@@ -1,7 +1,8 @@
 /** The DOM of one table cell: its formatted text, and the textarea that replaces it while it has the focus. */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import type { Place } from '../text/table-match.ts';
-import { toRead, toWritten } from '../text/table-text.ts';
+import { toWritten } from '../../../main/shared/markdown-table.ts';
+import { toRead } from '../text/table-text.ts';
 import { mapOffset } from '../text/rebase.ts';
 import { applySplices, typedSplices } from '../text/unsaved.ts';
 import { colorOf } from '../../ui/hue.ts';

@@ -5,6 +5,7 @@
  *   `| Lamp | 12 |`     a part is the text between two pipes, including spaces
  *    └part─┘└part┘
  */
+import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { apply, changesOf, type Splice } from '../../../main/shared/merge/changes.ts';
 
 interface Part {
@@ -132,12 +133,6 @@ export function isRuler(line: string): boolean {
   );
 }
 
-export function toWritten(read: string): string {
-  return read
-    .replaceAll(/(\\*)\|/g, (_, backslashes: string) => `${backslashes}${backslashes}\\|`)
-    .replaceAll(/\r\n?|\n/g, '<br>');
-}
-
 export function setCell(table: Table, row: number, column: number, read: string): readonly Splice[] {
   const written = toWritten(read).trim();
   const line = table.rows[row];
@@ -206,15 +201,6 @@ export function removeColumn({ text, rows, ruler }: Table, column: number): read
     const left = row.parts.filter((one) => one !== part).map((one) => ` ${text.slice(one.from, one.to).trim()} |`);
     return [{ from: row.from, to: row.to, insert: `|${left.length === 0 ? '  |' : left.join('')}` }];
   });
-}
-
-/** Formats rows as a Markdown table. The first row is the header. */
-export function newTable(rows: readonly (readonly string[])[]): string {
-  const columns = Math.max(1, ...rows.map(({ length }) => length));
-  const line = (cells: readonly string[]): string =>
-    `| ${Array.from({ length: columns }, (_, at) => toWritten(cells[at] ?? '').trim()).join(' | ')} |`;
-  const [head = [], ...body] = rows;
-  return [line(head), line(Array.from({ length: columns }, () => '---')), ...body.map(line)].join('\n');
 }
 
 /** Returns the table's text with a block of cells pasted at `row` and `column`, adding rows and columns as needed. */

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { newTable } from '../../../../../main/shared/markdown-table.ts';
 import {
   addColumn,
   addRow,
   cellAt,
-  newTable,
   readTable,
   removeColumn,
   removeRow,
