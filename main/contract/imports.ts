@@ -1,4 +1,101 @@
 /** Importing folders, archives, documents and the exports of other apps. */
+import type { ApiErrorBody, ErrorCode } from './error-code.ts';
+import type { Phrase } from './phrase.ts';
+
+export interface FileImportCalls {
+  /**
+   * Creates an import into a bucket, below `prefix`. `paths` are absolute paths of files or folders on this device.
+   * Without them, the files are uploaded. The content of a single folder is imported without the folder's name.
+   */
+  openFileImport: (params: {
+    readonly bucket: string;
+    readonly prefix?: string;
+    readonly paths?: readonly string[];
+  }) => FileImport;
+  /** Adds up to 1,000 files, with `bytes` in base64. Bytes for a path that was sent before are appended. */
+  uploadFileImport: (params: {
+    readonly id: string;
+    readonly files: readonly { readonly path: string; readonly bytes: string; readonly modifiedMs?: number }[];
+  }) => Record<string, never>;
+  /** Starts reading the files. The state becomes `reading`, then `preview`. Nothing is written. */
+  previewFileImport: (params: { readonly id: string }) => FileImport;
+  /** Starts writing, or continues a stopped import. It goes on without its client, and after a restart. */
+  runFileImport: (params: { readonly id: string }) => FileImport;
+  /** Returns at the next change of state, or with the progress within a second. */
+  awaitFileImport: (params: { readonly id: string }) => FileImport;
+  /** Lists this device's imports, newest first. */
+  fileImports: (params: Record<string, never>) => { readonly imports: readonly FileImport[] };
+  /** Stops an import and keeps what it has written. An import that has not begun to write is discarded. */
+  stopFileImport: (params: { readonly id: string }) => FileImport;
+  /** Starts reverting an import. The state becomes `undoing`, then `undone`. Keys that changed since are kept. */
+  undoFileImport: (params: { readonly id: string }) => FileImport;
+}
+
+export type FileImportState =
+  | 'open'
+  | 'reading'
+  | 'preview'
+  | 'importing'
+  | 'done'
+  | 'stopped'
+  | 'undoing'
+  | 'undone'
+  | 'failed';
+
+export interface FileImport {
+  readonly id: string;
+  readonly bucket: string;
+  readonly prefix: string;
+  /** Absent until the files are recognized. */
+  readonly app?: ImportApp;
+  readonly state: FileImportState;
+  /** The items that this state has processed. */
+  readonly done: number;
+  /** The items that this state has to process; 0 while that number is unknown. */
+  readonly total: number;
+  /** Everything that the source holds, including unchanged items. */
+  readonly counts: ImportCounts;
+  /** The buckets whose columns are declared. */
+  readonly tables: readonly string[];
+  /** The keys that were written, or that would be in a preview. */
+  readonly written: number;
+  /** The part of `written` that replaces another value. */
+  readonly changed: number;
+  readonly unchanged: number;
+  /** The first 100 keys that could not be read or written. */
+  readonly failures: readonly ImportFailure[];
+  readonly failed: number;
+  /** The first 100 things of each reason that are not imported. */
+  readonly leftOut: readonly LeftOutFile[];
+  readonly leftOutCounts: Readonly<Partial<Record<LeftOutReason, number>>>;
+  /** After an undo: the number of keys that were not reverted, because they changed after the import. */
+  readonly kept?: number;
+  /** The cause of the state `failed`. */
+  readonly error?: ApiErrorBody;
+}
+
+export interface ImportCounts {
+  readonly notes: number;
+  readonly records: number;
+  readonly pictures: number;
+  /** Files other than notes, records and pictures. */
+  readonly files: number;
+  readonly bytes: number;
+}
+
+export interface ImportFailure {
+  readonly key: string;
+  readonly code: ErrorCode;
+  readonly message: string;
+  /** @internal The message in translatable form. HTTP responses omit it. */
+  readonly phrase?: Phrase;
+}
+
+export interface LeftOutFile {
+  /** A path or title. */
+  readonly name: string;
+  readonly reason: LeftOutReason;
+}
 
 /** The origin of the files. `files` is any folder or archive, such as an Obsidian vault. */
 export type ImportApp = 'files' | 'notion' | 'evernote' | 'joplin' | 'keep' | 'word';

@@ -10,6 +10,7 @@ import type { ApiErrorBody } from './error-code.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { IdCalls } from './ids.ts';
+import type { FileImportCalls } from './imports.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { Job, MoveCalls } from './moves.ts';
@@ -69,6 +70,7 @@ export type Calls = RecordCalls &
   LinkCalls &
   BackupCalls &
   SheetCalls &
+  FileImportCalls &
   TeamCalls &
   DeviceCalls &
   StatusCalls;
