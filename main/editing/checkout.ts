@@ -10,7 +10,7 @@ import { covering } from '../moves/marks.ts';
 import { t } from '../shared/messages/editing.ts';
 import { fileNameOf } from './file-names.ts';
 import { journalOf, writeJournal, type CopyRecord, type Journal } from './journal.ts';
-import { stateOf } from './local-file.ts';
+import { stateOf } from '../disk/local-file.ts';
 import type { EditingTeam } from './ports.ts';
 import { hashOfValue } from './target.ts';
 

@@ -13,7 +13,7 @@ import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { Copy, SETTLE_MS, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from './file-names.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
-import { isMissing } from './local-file.ts';
+import { isMissing } from '../disk/local-file.ts';
 import type { EditingPorts } from './ports.ts';
 
 /** Closed and unchanged copies are deleted this long after their last use. */

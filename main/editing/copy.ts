@@ -18,7 +18,7 @@ import { hasCode } from '../shared/reads.ts';
 import { isSameKey } from '../shared/same-key.ts';
 import { lockNamesOf } from './file-names.ts';
 import type { CopyRecord } from './journal.ts';
-import { chunksOf, hashOfFile, isMissing, isTruncatedZip, stateOf, type FileState } from './local-file.ts';
+import { chunksOf, hashOfFile, isMissing, isTruncatedZip, stateOf, type FileState } from '../disk/local-file.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
 import { contextOfWrite, hashOfValue, targetOf, type Target } from './target.ts';
 

@@ -1,9 +1,9 @@
 /** The names in a working copy's folder: the copy itself, lock files, and the temporary files of programs. */
+import { startOf, WINDOWS_DEVICE } from '../disk/paths.ts';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
 
 /** Characters that Windows forbids, and invisible ones that could disguise an extension. */
 const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Bidi_Control}]/gu;
-const DEVICE = /^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³]) *(?:\.|$)/i;
 /** Leaves room for a lock file's affixes, and for the folder within the 218 characters that Excel accepts. */
 const STEM_BYTES_MAX = 120;
 
@@ -16,13 +16,9 @@ const TEMPORARY = /^[.~]|~$|^#.*#$|\.(?:tmp|temp|bak|swp|lck|lock|part|dwl2?)$|\
 export function fileNameOf(key: string, contentType: string): string {
   const title = key.slice(key.lastIndexOf('/') + 1).replace(FORBIDDEN, '_');
   const [stem, extension] = splitExtension(title.replace(/[. ]+$/, ''));
-  let short = '';
-  for (const letter of stem) {
-    if (Buffer.byteLength(short + letter) > STEM_BYTES_MAX) break;
-    short += letter;
-  }
-  const name = (short.replace(/[. ]+$/, '') || '_') + (extension || extensionOfType(contentType));
-  return DEVICE.test(name) ? `_${name}` : name;
+  const name =
+    (startOf(stem, STEM_BYTES_MAX).replace(/[. ]+$/, '') || '_') + (extension || extensionOfType(contentType));
+  return WINDOWS_DEVICE.test(name) ? `_${name}` : name;
 }
 
 export function isDisposable(name: string): boolean {

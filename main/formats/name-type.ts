@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { detectUtf16 } from './charset.ts';
 
+/** The first extension of a type is its usual one. */
 const TYPES: Readonly<Record<string, string>> = {
   avif: 'image/avif',
   bmp: 'image/bmp',
@@ -11,13 +12,12 @@ const TYPES: Readonly<Record<string, string>> = {
   eml: 'message/rfc822',
   gif: 'image/gif',
   heic: 'image/heic',
-  htm: 'text/html',
   html: 'text/html',
+  htm: 'text/html',
   ics: 'text/calendar',
-  jpeg: 'image/jpeg',
   jpg: 'image/jpeg',
+  jpeg: 'image/jpeg',
   json: 'application/json',
-  log: 'text/plain',
   md: 'text/markdown',
   mov: 'video/quicktime',
   mp3: 'audio/mpeg',
@@ -32,6 +32,7 @@ const TYPES: Readonly<Record<string, string>> = {
   tiff: 'image/tiff',
   tsv: 'text/tab-separated-values',
   txt: 'text/plain',
+  log: 'text/plain',
   vcf: 'text/vcard',
   wav: 'audio/wav',
   webp: 'image/webp',

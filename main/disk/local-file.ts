@@ -1,6 +1,6 @@
 /** Reads a file that another program may be writing at the same time. */
 import { createHash, type Hash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, type BigIntStats } from 'node:fs';
 import { lstat, open } from 'node:fs/promises';
 
 export interface FileState {
@@ -20,12 +20,15 @@ const ZIP_END_BYTES_MAX = 22 + 0xffff;
 export async function stateOf(path: string): Promise<FileState | undefined> {
   try {
     const found = await lstat(path, { bigint: true });
-    const stamp = [found.size, found.ino, found.mtimeNs, found.ctimeNs].join();
-    return { stamp, size: Number(found.size), isFile: found.isFile() };
+    return { stamp: stampOf(found), size: Number(found.size), isFile: found.isFile() };
   } catch (error) {
     if (isMissing(error)) return undefined;
     throw error;
   }
+}
+
+export function stampOf({ size, ino, mtimeNs, ctimeNs }: BigIntStats): string {
+  return [size, ino, mtimeNs, ctimeNs].join();
 }
 
 export function isMissing(error: unknown): boolean {

@@ -1,0 +1,35 @@
+/** Recognizes files that systems and programs keep for themselves. They hold nobody's work. */
+
+/** A name that begins with this character is literal. See `pathOfKey`. */
+export const QUOTE = '‛';
+
+const FOLDERS = [
+  ...['__MACOSX', '.AppleDouble', '.Spotlight-V100', '.TemporaryItems', '.Trashes', '.fseventsd'],
+  ...['$RECYCLE.BIN', 'System Volume Information', 'lost+found', '@eaDir'],
+  ...['.git', '.hg', '.svn', '.obsidian', '.trash', '.stfolder', '.stversions', '.dropbox.cache'],
+];
+const FILES = [
+  '.DS_Store',
+  '.localized',
+  '.directory',
+  '.dropbox',
+  'Icon\r',
+  'Thumbs.db',
+  'ehthumbs.db',
+  'desktop.ini',
+];
+const NAMES = new Set([...FOLDERS, ...FILES].map((name) => name.toLowerCase()));
+/** Resource forks, the trash of a Linux drive, and the lock, swap and backup files of editors. */
+const PATTERNS = /^\._|^\.Trash-\d+$|^~\$|^\.~lock\.|^\.#|^#.*#$|^\..*\.(?:sw[a-p]|swx|kate-swp)$|~$/s;
+const IN_LOGSEQ = new Set(['bak', '.recycle', 'version-files']);
+
+/** @param parent The name of the folder that contains `name`. */
+export function isLitterName(name: string, parent: string | undefined): boolean {
+  if (name.startsWith(QUOTE)) return false;
+  return NAMES.has(name.toLowerCase()) || PATTERNS.test(name) || (parent === 'logseq' && IN_LOGSEQ.has(name));
+}
+
+/** Whether a relative path, or a folder on it, is litter. */
+export function isLitter(path: string): boolean {
+  return path.split('/').some((name, at, names) => isLitterName(name, names[at - 1]));
+}

@@ -1,0 +1,53 @@
+/** Lists the files below a folder. */
+import { lstat, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { isMissing, stampOf } from './local-file.ts';
+
+export interface Walked {
+  /** Relative, with `/` between segments, and spelled as on disk. */
+  readonly path: string;
+  /** `skipped` is a file or folder that the caller excluded, or a special file such as a pipe. */
+  readonly kind: 'file' | 'link' | 'skipped';
+  readonly size: number;
+  readonly modifiedMs: number;
+  /** See `FileState.stamp`. */
+  readonly stamp: string;
+}
+
+/** The number of entries that are examined at a time. */
+const AT_ONCE = 64;
+
+/**
+ * Follows no symbolic link. An entry that disappears meanwhile is omitted, and one whose name is not UTF-8 is skipped.
+ * @throws the file system's error if the root is missing or a folder cannot be read.
+ */
+export async function* walk(root: string, skips: (path: string) => boolean): AsyncGenerator<Walked, void> {
+  const folders = [''];
+  for (const folder of folders) {
+    const listing = readdir(join(root, folder));
+    const names = ((await (folder === '' ? listing : unlessMissing(listing))) ?? []).sort();
+    for (let from = 0; from < names.length; from += AT_ONCE) {
+      const paths = names.slice(from, from + AT_ONCE).map((name) => folder + name);
+      const states = await Promise.all(paths.map((path) => unlessMissing(lstat(join(root, path), { bigint: true }))));
+      for (const [at, path] of paths.entries()) {
+        const found = states[at];
+        if (found === undefined) {
+          if (path.includes('\uFFFD')) yield { path, kind: 'skipped', size: 0, modifiedMs: 0, stamp: '' };
+          continue;
+        }
+        const facts = { path, size: Number(found.size), modifiedMs: Number(found.mtimeMs), stamp: stampOf(found) };
+        if (skips(path)) yield { ...facts, kind: 'skipped' };
+        else if (found.isDirectory()) folders.push(`${path}/`);
+        else if (found.isSymbolicLink()) yield { ...facts, kind: 'link' };
+        else yield { ...facts, kind: found.isFile() ? 'file' : 'skipped' };
+      }
+    }
+  }
+}
+
+function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
+  return reading.catch((error: unknown) => {
+    if (isMissing(error)) return undefined;
+    throw error;
+  });
+}
