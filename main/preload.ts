@@ -10,12 +10,13 @@ ipcRenderer.on('ringleaf-port', (event) => {
   window.postMessage({ type: 'ringleaf-port' }, window.location.origin, [...event.ports]);
 });
 
-/** Forward the app's state, menu commands and download progress to the page. */
+/** Forward the app's state, menu commands, download progress and chosen folders to the page. */
 for (const type of [
   'ringleaf-desktop-state',
   'ringleaf-desktop-command',
   'ringleaf-desktop-saving',
   'ringleaf-desktop-saved',
+  'ringleaf-desktop-folder',
 ]) {
   ipcRenderer.on(type, (_event, detail: unknown) => window.postMessage({ type, detail }, window.location.origin));
 }

@@ -34,6 +34,8 @@ export type DesktopRequest =
   | { readonly type: 'working-copy'; readonly path: string; readonly action: 'open' | 'show' }
   /** Opens the next download of this URL read-only with its default program. The app replies with its state. */
   | { readonly type: 'open-file'; readonly url: string }
+  /** Opens the system's dialog for a folder. The app replies with the path, unless the user cancels. */
+  | { readonly type: 'choose-folder' }
   /** Cancels the download of this URL. */
   | { readonly type: 'stop-file'; readonly url: string }
   | {

@@ -127,6 +127,7 @@ export class Companion {
     if (request.type === 'typing') this.hasUnsavedTyping = request.isUnsaved;
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
+    if (request.type === 'choose-folder') void chooseFolder(window);
   }
 
   showLog(): void {
@@ -229,4 +230,10 @@ export class Companion {
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);
     notification.show();
   }
+}
+
+async function chooseFolder(window: BrowserWindow): Promise<void> {
+  const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openDirectory', 'createDirectory'] });
+  const [path] = filePaths;
+  if (path !== undefined && !window.isDestroyed()) window.webContents.send('ringleaf-desktop-folder', path);
 }

@@ -24,7 +24,7 @@ const goMenuEntry = v.strictObject({
   route: v.pipe(v.string(), v.regex(/^#\/[a-z-]{1,40}$/)),
 });
 const requestSchema = v.variant('type', [
-  v.strictObject({ type: v.picklist(['state', 'save-diagnostics', 'show-log']) }),
+  v.strictObject({ type: v.picklist(['state', 'save-diagnostics', 'show-log', 'choose-folder']) }),
   v.strictObject({ type: v.picklist(['open-file', 'stop-file']), url: fileUrl }),
   v.strictObject({ type: v.literal('working-copy'), path: v.string(), action: v.picklist(['open', 'show']) }),
   v.strictObject({ type: v.literal('adding'), isAdding: v.boolean() }),

@@ -16,6 +16,9 @@ export default {
     advancedScreen: 'Erweiterte Einstellungen',
     ringScreen: 'Wo Kopien liegen',
 
+    chooseDiskFolder: 'Auswählen …',
+    diskFolderHint: 'Der vollständige Pfad eines Ordners auf diesem Computer.',
+
     notifications: 'Mitteilungen',
     closeNotification: 'Mitteilung schließen',
 

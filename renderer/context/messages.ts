@@ -14,6 +14,9 @@ export const t = translator('context', {
   advancedScreen: 'Advanced settings',
   ringScreen: 'Where copies are',
 
+  chooseDiskFolder: 'Choose…',
+  diskFolderHint: 'The full path of a folder on this computer.',
+
   notifications: 'Notifications',
   closeNotification: 'Close toast',
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { HTMLInputAttributes } from 'svelte/elements';
 
   interface Props extends Omit<HTMLInputAttributes, 'value' | 'id'> {
@@ -6,14 +7,16 @@
     value: string;
     hint?: string | undefined;
     error?: string | null;
+    /** A button beside the input. */
+    action?: Snippet | undefined;
   }
-  let { label, value = $bindable(), hint, error = null, ...rest }: Props = $props();
+  let { label, value = $bindable(), hint, error = null, action, ...rest }: Props = $props();
 
   const id = $props.id();
   const below = $derived(error ?? hint);
 </script>
 
-<div class="field">
+<div class={['field', { beside: action !== undefined }]}>
   <label for={id}>{label}</label>
   <input
     {...rest}
@@ -24,6 +27,7 @@
     aria-invalid={error !== null}
     aria-describedby={below === undefined ? undefined : `${id}-below`}
   />
+  {@render action?.()}
   {#if below !== undefined}
     <p id={`${id}-below`} class={{ error: error !== null }} role={error === null ? undefined : 'alert'}>{below}</p>
   {/if}
@@ -34,6 +38,13 @@
     display: grid;
     gap: var(--space-1);
     text-align: left;
+  }
+  .beside {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+  label,
+  p {
+    grid-column: 1 / -1;
   }
   label {
     font-size: var(--size-s);
