@@ -1,7 +1,7 @@
 /** Recognizes files that systems and programs keep for themselves. They hold nobody's work. */
 
-/** A name that begins with this character is literal. See `pathOfKey`. */
-export const QUOTE = '‛';
+/** Stands for nothing in the path of a key. A name that begins with it is never litter. */
+export const EMPTY = '␀';
 
 const FOLDERS = [
   ...['__MACOSX', '.AppleDouble', '.Spotlight-V100', '.TemporaryItems', '.Trashes', '.fseventsd'],
@@ -25,7 +25,7 @@ const IN_LOGSEQ = new Set(['bak', '.recycle', 'version-files']);
 
 /** @param parent The name of the folder that contains `name`. */
 export function isLitterName(name: string, parent: string | undefined): boolean {
-  if (name.startsWith(QUOTE)) return false;
+  if (name.startsWith(EMPTY)) return false;
   return NAMES.has(name.toLowerCase()) || PATTERNS.test(name) || (parent === 'logseq' && IN_LOGSEQ.has(name));
 }
 

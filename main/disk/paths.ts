@@ -1,7 +1,7 @@
 /** Maps keys to relative paths that Linux, macOS and Windows accept, and back. */
 import { createHash } from 'node:crypto';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
-import { isLitterName, QUOTE } from './litter.ts';
+import { EMPTY, isLitterName } from './litter.ts';
 
 /** Windows forbids these. Their fullwidth forms are not used instead, because Chinese and Japanese titles have them. */
 const LOOK_ALIKES: Readonly<Record<string, string>> = {
@@ -16,7 +16,8 @@ const LOOK_ALIKES: Readonly<Record<string, string>> = {
 };
 /** Windows drops these from the end of a name. */
 const AT_END: Readonly<Record<string, string>> = { '.': '․', ' ': '␠' };
-const EMPTY = '␀';
+/** Precedes a look-alike that the key itself has. */
+const QUOTE = '‛';
 const ORIGINALS = new Map([
   ...Object.entries({ ...LOOK_ALIKES, ...AT_END }).map(([original, alike]) => [alike, original] as const),
   [EMPTY, ''],
@@ -60,7 +61,7 @@ function escaped(name: string, parent: string | undefined): string {
       letter === QUOTE || ORIGINALS.has(letter) ? QUOTE + letter : (LOOK_ALIKES[letter] ?? letter),
     )
     .replace(/[. ]$/, (last) => AT_END[last] ?? last);
-  return WINDOWS_DEVICE.test(safe) || RESERVED.test(safe) || isLitterName(safe, parent) ? QUOTE + safe : safe;
+  return WINDOWS_DEVICE.test(safe) || RESERVED.test(safe) || isLitterName(safe, parent) ? EMPTY + safe : safe;
 }
 
 function shortened(name: string): string {

@@ -16,7 +16,7 @@ export default {
     advancedScreen: 'Erweiterte Einstellungen',
     ringScreen: 'Wo Kopien liegen',
 
-    chooseDiskFolder: 'Auswählen …',
+    chooseDiskFolder: 'Auswählen…',
     diskFolderHint: 'Der vollständige Pfad eines Ordners auf diesem Computer.',
 
     notifications: 'Mitteilungen',
