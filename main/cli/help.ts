@@ -184,7 +184,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
     words: 'FILE|-',
     does: 'write a backup, new records or a spreadsheet',
     options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled', 'amounts'],
-    more: `A CSV, TSV or XLSX file needs a bucket; --key names the column with the keys:
+    more: `A CSV, TSV, XLSX or ODS file needs a bucket; --key names the column with the keys:
   ringleaf import tools.xlsx --bucket tools --key Number
 A backup names its buckets itself. Each of its lines is one of "ringleaf export", or a new record:
   {"bucket": "notes", "key": "lamp", "value": "Hall, 2nd floor"}

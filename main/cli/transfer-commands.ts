@@ -18,7 +18,7 @@ import { show as printable, showName, table } from './table.ts';
 const HALF_IMPORTED =
   'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
 /** With `--bucket`, any file counts as a spreadsheet unless it looks like a backup. These names always do. */
-const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm)$/i;
+const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm|ods)$/i;
 const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 /** An empty workbook has about 3 KB. */
 const EMPTY_TABLE_BYTES_MAX = 4_096;

@@ -3,7 +3,7 @@ import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import type { ReadJob, ReadReply } from './workbook-thread.ts';
-import { readWorkbook } from './xlsx/read-workbook.ts';
+import { readWorkbook } from './read-workbook.ts';
 
 /** The member deserializes a batch in a few milliseconds, and serves requests in between. */
 const BATCH_CELLS = 20_000;

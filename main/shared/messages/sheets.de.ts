@@ -12,12 +12,12 @@ export default {
       'Diese Datei ist ein PDF. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
     isRtf:
       'Diese Datei ist ein Textdokument. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
-    isOds:
-      'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht eine von LibreOffice (ODS) oder Numbers. Speichern Sie sie als XLSX oder CSV.',
+    isOtherArchive:
+      'Diese Datei ist keine XLSX- oder ODS-Arbeitsmappe, sondern vielleicht eine von Numbers. Speichern Sie sie als XLSX oder CSV.',
     isXlsb:
       'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht eine binäre (XLSB). Speichern Sie sie als XLSX oder CSV.',
     isDocument:
-      'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht ein Textdokument oder eine Präsentation. Speichern Sie sie als XLSX oder CSV.',
+      'Diese Datei ist keine Arbeitsmappe, sondern vielleicht ein Textdokument oder eine Präsentation. Speichern Sie sie als XLSX oder CSV.',
     oldOrProtected:
       'Diese Arbeitsmappe ist mit einem Passwort geschützt oder stammt aus Excel 2003 oder älter. Speichern Sie sie als XLSX oder CSV.',
     protected: 'Diese Arbeitsmappe ist mit einem Passwort geschützt. Speichern Sie sie ohne Passwort.',
@@ -30,7 +30,7 @@ export default {
       'Dieses Blatt hat mehr als { $max } Zellen: mindestens { $rows } Zeilen mit { $columns } Spalten.',
     sheetTooManyCharacters: 'Die Zellen dieses Blatts enthalten mehr als { $max } Zeichen.',
 
-    damaged: 'Diese XLSX-Datei ist beschädigt und lässt sich nicht lesen: { $cause }.',
+    damaged: 'Diese Arbeitsmappe ist beschädigt und lässt sich nicht lesen: { $cause }.',
     causeZip: 'Das ZIP-Verzeichnis fehlt oder ist ungültig, etwa nach einem abgebrochenen Download',
     causePartMissing: '{ $part } fehlt',
     causeSheetMissing: 'Das Blatt „{ $sheet }“ fehlt',
@@ -43,7 +43,7 @@ export default {
     causeTruncated: '{ $part } endet mitten in { $tag }',
     causeMerges: 'Verbundene Zellen überlappen sich',
 
-    noSheets: 'Es gibt kein Blatt „{ $sheet }“. Nur XLSX-Arbeitsmappen haben Blätter.',
+    noSheets: 'Es gibt kein Blatt „{ $sheet }“. Nur XLSX- und ODS-Arbeitsmappen haben Blätter.',
     noSuchSheet: 'Es gibt kein Blatt „{ $sheet }“, nur { $names }.',
     noWorksheets: 'Es gibt kein Blatt „{ $sheet }“ und auch kein anderes.',
     noSuchColumn: 'Es gibt keine Spalte „{ $column }“, nur { $names }.',

@@ -1,10 +1,11 @@
 /** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
 import { unescapeFormula } from '../formula-escape.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
-import { columnAt, columnLetters, type AmountFormat } from '../sheet.ts';
-import { fromIso, fromSerial } from './dates.ts';
+import { columnAt } from '../sheet.ts';
+import { NOT_CALCULATED, referenceOf, type GridCell, type Position } from '../workbook/grid.ts';
+import { fromIso, fromSerial } from '../workbook/dates.ts';
 import { formatCode, type NumberFormat } from './number-formats.ts';
-import { damaged, type Attributes, type XmlVisitor } from './package.ts';
+import { damaged, type Attributes, type XmlVisitor } from '../workbook/package.ts';
 import { decodeText, RichText } from './strings.ts';
 import { t } from '../../shared/messages/sheets.ts';
 
@@ -15,23 +16,10 @@ export interface CellContext {
   readonly is1904: boolean;
 }
 
-export interface Position {
-  /** One-based. */
-  readonly row: number;
-  /** Zero-based. */
-  readonly column: number;
-}
-
-export interface WorksheetCell extends Position {
-  readonly value: Cell;
-  /** The stored number, if `value` is a code with leading zeros. */
-  readonly unpadded: string | undefined;
-  readonly amountFormat: AmountFormat | undefined;
+interface WorksheetCell extends GridCell {
   readonly formula: string | undefined;
 }
 
-/** The value of a formula that no spreadsheet has calculated yet. */
-const NOT_CALCULATED = '#CALC!';
 const REFERENCE = /^\$?([A-Za-z]{1,3})\$?(\d{1,10})$/;
 
 /** Calls `onCell` for each cell that has a value. */
@@ -131,8 +119,4 @@ export function isTrue(text: string | undefined): boolean {
 export function positionOf(reference: string): Position | undefined {
   const [, letters, row] = REFERENCE.exec(reference) ?? [];
   return letters === undefined ? undefined : { row: Number(row), column: columnAt(letters.toUpperCase()) };
-}
-
-export function referenceOf({ row, column }: Position): string {
-  return `${columnLetters(column)}${row}`;
 }

@@ -2,12 +2,8 @@
 import * as numfmt from 'numfmt';
 import { currencyOf, signIn } from '../columns/currencies.ts';
 import type { AmountFormat } from '../sheet.ts';
-import type { Package } from './package.ts';
-
-export interface TimeFormat {
-  readonly kind: 'date' | 'time' | 'duration';
-  readonly showsFractions?: boolean;
-}
+import type { TimeFormat } from '../workbook/dates.ts';
+import type { Package } from '../workbook/package.ts';
 
 /** A code with leading zeros, such as `"D-"00000`. */
 export interface CodeFormat {
@@ -71,13 +67,18 @@ function formatOf(id: number, customCode: string | undefined): NumberFormat {
   if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
   if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
   const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? numfmt.getFormatFromId(id) ?? 'General';
+  return formatOfCode(code, customCode !== undefined);
+}
+
+/** @param isCustom The workbook spells out the code, so its currency is known. */
+export function formatOfCode(code: string, isCustom: boolean): NumberFormat {
   if (code.length > CODE_CHARS_MAX) return undefined;
   const { type } = numfmt.getFormatInfo(code.replace(LIBREOFFICE_DATE_CODES, 'd'));
   if (type === 'error') return undefined;
   const tokens = numfmt.tokenize(code);
   const has = (wanted: string): boolean => tokens.some((token) => token.type === wanted);
   if (type !== 'date' && type !== 'datetime' && type !== 'time')
-    return codeFormat(tokens) ?? amountFormat(tokens, customCode !== undefined);
+    return codeFormat(tokens) ?? amountFormat(tokens, isCustom);
   return {
     kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date',
     showsFractions: has(numfmt.TOKEN_ZERO),

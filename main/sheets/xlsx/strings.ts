@@ -1,5 +1,5 @@
 /** Text in a workbook: escapes, rich text and the shared string table (ECMA-376, part 1, 18.4 and 22.9.2.19). */
-import type { Package } from './package.ts';
+import type { Package } from '../workbook/package.ts';
 
 /** Collects the runs of one shared or inline string. */
 export class RichText {

@@ -59,5 +59,5 @@ export function isPicture(contentType: string): boolean {
 
 /** Checks the extension, because browsers often report no type for these files. */
 export function isSpreadsheet(fileName: string): boolean {
-  return /\.(csv|tsv|xlsx|xls)$/i.test(fileName);
+  return /\.(csv|tsv|xlsx|xls|ods)$/i.test(fileName);
 }

@@ -95,7 +95,7 @@
   <input
     bind:this={input}
     type="file"
-    accept=".csv,.tsv,.xlsx,.jsonl,.ndjson,.json,application/x-ndjson"
+    accept=".csv,.tsv,.xlsx,.ods,.jsonl,.ndjson,.json,application/x-ndjson"
     tabindex="-1"
     aria-hidden="true"
     data-testid="import-file"

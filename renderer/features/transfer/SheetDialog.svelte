@@ -161,7 +161,7 @@
     bind:this={input}
     class="file"
     type="file"
-    accept=".csv,.tsv,.txt,.xlsx"
+    accept=".csv,.tsv,.txt,.xlsx,.ods"
     tabindex="-1"
     aria-hidden="true"
     data-testid="sheet-file"

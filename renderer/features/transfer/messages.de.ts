@@ -84,7 +84,7 @@ export default {
     archiveRestored: 'Wiederhergestellt',
 
     sheetTitle: 'Tabellendatei importieren',
-    sheetHint: 'CSV, TSV oder Excel (XLSX). Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
+    sheetHint: 'CSV, TSV, Excel (XLSX) oder LibreOffice (ODS). Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
     sheetConfirm: 'Diese Tabellendatei importieren?',
     sheetPreview: 'Noch wurde nichts geschrieben. Jede Zeile wird ein Eintrag mit einem Feld je Spalte.',
     unusable: 'Diese Datei lässt sich nicht verwenden',

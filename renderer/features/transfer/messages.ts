@@ -79,7 +79,7 @@ export const t = translator('transfer', {
   archiveRestored: 'They are back',
 
   sheetTitle: 'Import a spreadsheet',
-  sheetHint: 'CSV, TSV or Excel (XLSX). You see how it is understood before anything is written.',
+  sheetHint: 'CSV, TSV, Excel (XLSX) or LibreOffice (ODS). You see how it is understood before anything is written.',
   sheetConfirm: 'Import this spreadsheet?',
   sheetPreview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
   unusable: 'This file cannot be used',

@@ -43,7 +43,11 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
         },
-        body: { ...SPREADSHEET, 'text/tab-separated-values': 'text' },
+        body: {
+          ...SPREADSHEET,
+          'text/tab-separated-values': 'text',
+          'application/vnd.oasis.opendocument.spreadsheet': 'bytes',
+        },
         responses: { 200: { description: 'The report, also if some rows failed.', content: json('sheetReport') } },
         errors: ['NEEDS_UPDATE'],
       },

@@ -112,10 +112,7 @@ test('SH-5 a file that is not a table is refused', async () => {
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
     [Buffer.from([0x50, 0x4b, 3, 4, 9, 9]), /cannot be read/],
     [Buffer.from([0, 1, 2, 0, 5, 0, 0, 0xff]), /no text/],
-    [
-      zipSync({ mimetype: strToU8('application/vnd.oasis.opendocument.spreadsheet'), 'content.xml': strToU8('<x/>') }),
-      /ODS.*save it as XLSX/,
-    ],
+    [zipSync({ 'Index/Document.iwa': strToU8('x') }), /Numbers: save it as XLSX/],
     ['\uFEFF<html xmlns:x="urn:schemas-microsoft-com:office:excel"><table><tr><td>a</td></tr></table>', /web page/],
     ['<?xml version="1.0"?>\n<Workbook/>', /web page/],
     ['<table border=1>\n<tr><td>a,b</td></tr>\n', /web page/],
@@ -535,9 +532,9 @@ test('only a report for the window has phrases, which repeat the English message
 });
 
 test('an error keeps its phrase on the way out of the workbook worker', async () => {
-  const notAWorkbook = zipSync({ 'content.xml': strToU8('<document/>') });
+  const notAWorkbook = zipSync({ 'other.xml': strToU8('<document/>') });
   await assert.rejects(
     take(new OneBucket(), notAWorkbook),
-    (error) => error instanceof ApiError && error.phrase?.id === 'isOds',
+    (error) => error instanceof ApiError && error.phrase?.id === 'isOtherArchive',
   );
 });

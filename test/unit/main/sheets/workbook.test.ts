@@ -4,7 +4,7 @@ import { strToU8, zipSync } from 'fflate';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
 import { cellToText } from '../../../../main/shared/fields/cell.ts';
 import { readWorkbookInWorker } from '../../../../main/sheets/workbook-thread.ts';
-import { readWorkbook } from '../../../../main/sheets/xlsx/read-workbook.ts';
+import { readWorkbook } from '../../../../main/sheets/read-workbook.ts';
 import { OneBucket } from './one-bucket.ts';
 
 const SHEET = 'xl/worksheets/sheet0.xml';

@@ -1,6 +1,10 @@
 /** Dates, times and durations of a workbook: serial numbers that count days, or ISO 8601 (ECMA-376, part 1, 18.17.4). None has a time zone. */
 import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
-import type { TimeFormat } from './number-formats.ts';
+
+export interface TimeFormat {
+  readonly kind: 'date' | 'time' | 'duration';
+  readonly showsFractions?: boolean;
+}
 
 const DAY_MS = 86_400_000;
 /** Serial 0 of the 1900 date system, for dates from March 1900 on. */
@@ -30,9 +34,8 @@ export function fromSerial(serial: number, format: TimeFormat, is1904: boolean):
 
 /** @returns the text itself if it is not ISO 8601. */
 export function fromIso(text: string, format: TimeFormat = { kind: 'date', showsFractions: true }): Cell {
-  const [duration, sign, days = 0, ...parts] = ISO_DURATION.exec(text) ?? [];
-  if (duration !== undefined)
-    return clockText(rounded(Number(days) * DAY_MS + msOf(parts), format) * (sign === undefined ? 1 : -1));
+  const duration = durationMs(text);
+  if (duration !== undefined) return clockText(rounded(Math.abs(duration), format) * Math.sign(duration));
   const [match, date, ...clock] = ISO_DATE_TIME.exec(text) ?? [];
   if (match === undefined) return text;
   const timeMs = rounded(msOf(clock), format);
@@ -40,6 +43,18 @@ export function fromIso(text: string, format: TimeFormat = { kind: 'date', shows
   const ms = Date.parse(date) + timeMs;
   if (Number.isNaN(ms)) return text;
   return format.kind === 'date' ? (dateAt(ms) ?? text) : fromSerial((ms - EPOCH_1900_MS) / DAY_MS, format, false);
+}
+
+/** Reads an ISO 8601 duration as a time of day or a duration, as the format shows it. */
+export function fromDuration(text: string, format: TimeFormat): Cell {
+  const ms = durationMs(text);
+  return ms === undefined || ms < 0 ? fromIso(text, format) : fromSerial(ms / DAY_MS, format, false);
+}
+
+function durationMs(text: string): number | undefined {
+  const [match, sign, days = 0, ...parts] = ISO_DURATION.exec(text) ?? [];
+  const ms = (Number(days) * DAY_MS + msOf(parts)) * (sign === undefined ? 1 : -1);
+  return match === undefined || !Number.isFinite(ms) ? undefined : ms;
 }
 
 function msOf([hours = '0', minutes = '0', seconds = '0']: readonly (string | undefined)[]): number {

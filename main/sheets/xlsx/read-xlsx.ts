@@ -4,7 +4,8 @@ import { isEmpty } from '../../shared/fields/cell.ts';
 import type { Sheet } from '../sheet.ts';
 import { CellReader, isTrue, type CellContext } from './cells.ts';
 import { readNumberFormats } from './number-formats.ts';
-import { damaged, Package, relationshipId, type Relationship } from './package.ts';
+import { contentOfWidths, defaultSheet, sheetNamed, type Content } from '../workbook/sheet-choice.ts';
+import { damaged, relationshipId, type Package, type Relationship } from '../workbook/package.ts';
 import { decodeText, readSharedStrings } from './strings.ts';
 import { readWorksheet } from './worksheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -15,26 +16,18 @@ interface SheetEntry {
   readonly isHidden: boolean;
 }
 
-/** A list has two rows of two cells, or three rows of any width. A title page has less. */
-type Content = 'nothing' | 'remark' | 'list';
-
 /**
  * @param wanted The name of the sheet. The default is the first visible list.
  * @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
  */
-export async function readWorkbook(bytes: Uint8Array, wanted?: string): Promise<Sheet> {
-  const archive = await Package.open(bytes);
+export async function readXlsx(archive: Package, wanted: string | undefined): Promise<Sheet> {
   const { entries, context } = await readWorkbookPart(archive);
   const filled: (SheetEntry & { readonly content: Content })[] = [];
   for (const entry of entries) {
     const content = await contentOf(archive, entry.part, context);
     if (content !== 'nothing') filled.push({ ...entry, content });
   }
-  const lists = filled.filter(({ content }) => content === 'list');
-  const chosen =
-    wanted === undefined
-      ? (lists.find(({ isHidden }) => !isHidden) ?? lists[0] ?? filled[0])
-      : sheetNamed(wanted, entries);
+  const chosen = wanted === undefined ? defaultSheet(filled) : sheetNamed(wanted, entries);
   if (chosen === undefined) return { rows: [], isTyped: true };
   return {
     ...(await readWorksheet(archive, chosen.part, context)),
@@ -57,7 +50,7 @@ async function readWorkbookPart(
   const part = partOf(await archive.relationships(''), 'officeDocument', 'xl/workbook.xml');
   if (part === undefined && archive.has('xl/_rels/workbook.xml.rels'))
     throw damaged(t.phrase('causePartMissing', { part: 'xl/workbook.xml' }));
-  if (part === undefined) throw new ApiError('BAD_REQUEST', t.phrase('isOds'));
+  if (part === undefined) throw new ApiError('BAD_REQUEST', t.phrase('isOtherArchive'));
   if (part.endsWith('.bin')) throw new ApiError('BAD_REQUEST', t.phrase('isXlsb'));
   const relationships = await archive.relationships(part);
   const entries: SheetEntry[] = [];
@@ -89,21 +82,7 @@ async function contentOf(archive: Package, part: string, context: CellContext): 
   const cells = new CellReader(context, ({ row, value }) => {
     if (!isEmpty(value)) widths.set(row, (widths.get(row) ?? 0) + 1);
   });
-  const isList = (): boolean => widths.size >= 3 || [...widths.values()].filter((width) => width > 1).length === 2;
+  const isList = (): boolean => contentOfWidths([...widths.values()]) === 'list';
   await archive.parse(part, { open: cells.open.bind(cells), close: cells.close.bind(cells), isDone: isList });
-  if (isList()) return 'list';
-  return widths.size > 0 ? 'remark' : 'nothing';
-}
-
-/** Sheet names are case-insensitive. */
-function sheetNamed(wanted: string, entries: readonly SheetEntry[]): SheetEntry {
-  const folded = (name: string): string => name.normalize('NFC').toLowerCase();
-  const entry =
-    entries.find(({ name }) => name === wanted) ?? entries.find(({ name }) => folded(name) === folded(wanted));
-  if (entry !== undefined) return entry;
-  const names = entries.map(({ name }) => `"${name}"`).join(', ');
-  throw new ApiError(
-    'BAD_REQUEST',
-    names === '' ? t.phrase('noWorksheets', { sheet: wanted }) : t.phrase('noSuchSheet', { sheet: wanted, names }),
-  );
+  return contentOfWidths([...widths.values()]);
 }

@@ -1,5 +1,5 @@
 /**
- * The container of an XLSX file: a zip archive of XML parts that relationships connect (ECMA-376, part 2).
+ * The container of a workbook: a zip archive of XML parts. In XLSX, relationships connect them (ECMA-376, part 2).
  * Parts are inflated and parsed as streams, so none is ever whole in memory.
  */
 import { posix } from 'node:path';
@@ -25,6 +25,8 @@ export type Attributes = Readonly<Record<string, string | undefined>>;
 /** Receives the elements of a part by their names without a namespace prefix. */
 export interface XmlVisitor {
   open?(name: string, attributes: Attributes, parent: string): void;
+  /** Receives all text in pieces, also that between child elements. */
+  text?(text: string): void;
   /** `text` is the content of an element without children. */
   close?(name: string, text: string, parent: string): void;
   /** Parsing stops soon after this returns `true`. */
@@ -155,6 +157,7 @@ class XmlStream {
         },
         ontext: (text) => {
           this.#text += text;
+          visitor.text?.(text);
         },
         onclosetag: () => {
           const name = path.pop() ?? '';
