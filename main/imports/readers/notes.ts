@@ -62,6 +62,14 @@ function scalarOf(text: string): string {
   return PLAIN_SCALAR.test(text) ? text : JSON.stringify(text);
 }
 
+/** Turns another app's label into one tag. In front matter, spaces and commas separate tags, and digits alone are none. */
+export function safeTag(label: string): string {
+  return label
+    .trim()
+    .replaceAll(/[\s,]+/g, '-')
+    .replace(/^\p{N}+$/u, '_$&');
+}
+
 /** Turns a title into one segment of a key that a `[[link]]` can name. */
 export function safeTitle(title: string): string {
   const line = title
@@ -108,12 +116,16 @@ export function linkTo(
   { embed = false, fragment = '' }: { readonly embed?: boolean; readonly fragment?: string } = {},
 ): string {
   const name = posix.basename(toKey);
-  const path = posix.join(posix.relative(posix.dirname(`/${fromKey}`), posix.dirname(`/${toKey}`)), name);
-  const address = fromHere(path.split('/').map(readablyEncoded).join('/'));
   const label = (words.trim() || (embed ? '' : name.replace(/\.md$/i, '')))
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/[\\[\]*_`<|]/g, '\\$&');
-  return `${embed ? '!' : ''}[${label}](${address}${fragment === '' ? '' : `#${readablyEncoded(fragment)}`})`;
+  return `${embed ? '!' : ''}[${label}](${addressFrom(fromKey, toKey)}${fragment === '' ? '' : `#${readablyEncoded(fragment)}`})`;
+}
+
+/** The relative address of one key of an import from another. */
+export function addressFrom(fromKey: string, toKey: string): string {
+  const folder = posix.relative(posix.dirname(`/${fromKey}`), posix.dirname(`/${toKey}`));
+  return fromHere(posix.join(folder, posix.basename(toKey)).split('/').map(readablyEncoded).join('/'));
 }
 
 function readablyEncoded(segment: string): string {
