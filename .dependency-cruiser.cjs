@@ -29,7 +29,7 @@ const LAYERS = {
     ['links', 'records'],
     ['history', 'reminders', 'trash'],
     ['backup', 'jobs', 'sheets', 'status'],
-    ['editing', 'exports', 'mirror'],
+    ['editing', 'exports', 'file-text', 'mirror'],
     ['imports'],
     ['api'],
     ['member'],

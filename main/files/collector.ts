@@ -22,6 +22,7 @@ import { EqualSweeper } from './equal/equal-sweeper.ts';
 import { HOUR_MS, type SweeperInit } from './key-versions.ts';
 import type { Sweeper } from './layout.ts';
 import type { Parts } from './parts.ts';
+import { removeTexts, TextSweeper } from './stored-texts.ts';
 
 export interface CollectorInit extends SweeperInit {
   readonly engine: Engine;
@@ -46,7 +47,11 @@ export class Collector {
 
   constructor(init: CollectorInit) {
     this.#init = init;
-    this.#sweepers = [new EqualSweeper(init.parts, init), new ChunkedSweeper(init.parts, init)];
+    this.#sweepers = [
+      new EqualSweeper(init.parts, init),
+      new ChunkedSweeper(init.parts, init),
+      new TextSweeper(init.parts),
+    ];
     void this.#goOn();
   }
 
@@ -107,6 +112,8 @@ export class Collector {
     const users = await this.#underAnyKey(new Set(due.map(({ id }) => id)));
     for (const { sweeper, id } of due) {
       if (this.#stopped.signal.aborted) return false;
+      // A text must not outlive its version's parts. The texts of other versions are extracted again on demand.
+      await removeTexts(this.#init.parts, id).catch(fail);
       await sweeper.collect(id, users.get(id) ?? [], isUrgent).catch(fail);
       if (isUrgent) isDone &&= (await sweeper.check(id, true).catch(fail)) === 'used';
     }

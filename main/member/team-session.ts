@@ -9,6 +9,7 @@ import type { NewInvite, TableSchema } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
 import { keepJoined, readLocalSchema } from '../columns/schemas.ts';
 import { Counts } from '../counts/counts.ts';
+import { FileTexts } from '../file-text/file-texts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
@@ -150,14 +151,6 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     init.log('warn', 'This device was removed from its team.', { by: engine.standing().removal?.by });
     stopNetwork().catch((error: unknown) => init.log('error', 'The network did not stop.', { err: error }));
   };
-  const search = openSearch({
-    dataDir: init.options.dataDir,
-    store,
-    team: charter.team.id,
-    partitions: charter.team.partitions,
-    engine,
-    log: init.log,
-  });
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const local = await LocalFiles.open({
@@ -173,6 +166,15 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   closers.push(keepJoined(local.engine, init.log));
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
+  const search = openSearch({
+    dataDir,
+    store,
+    team: charter.team.id,
+    partitions: charter.team.partitions,
+    engine,
+    documents: new FileTexts({ engine, files, self: identity.signer.member, log: init.log }),
+    log: init.log,
+  });
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
   const moves = portsOf(engine);
   const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });

@@ -54,6 +54,7 @@ const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
       member: 'member/utility-entry.ts',
       cli: 'cli/index.ts',
       'search-worker': 'search/worker.ts',
+      'text-worker': 'file-text/worker.ts',
       'workbook-worker': 'sheets/workbook-worker.ts',
     },
   },

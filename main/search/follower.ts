@@ -14,12 +14,15 @@ import {
 } from '../../p2p/index.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
+import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
 
 export interface FollowerInit {
   readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
   readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'>;
   readonly partitions: number;
   readonly showsLatest: (bucket: string) => boolean;
+  /** Without it, documents are found by name only. */
+  readonly documents?: TextSource | undefined;
   /** Whether the member has been busy since the previous call. */
   readonly isBusy: () => boolean;
   /** Indexing is retried a minute after an error. */
@@ -73,11 +76,18 @@ export class Follower {
   #endPause: () => void = () => undefined;
   /** Time worked since the last pause. */
   #workedMs = 0;
+  readonly #texts: TextQueue | undefined;
   readonly #running: Promise<void>;
 
   constructor(init: FollowerInit) {
     this.#init = init;
+    const onReady = ({ bucket, key }: KeyRef): void => this.changed(bucket, key);
+    this.#texts = init.documents && new TextQueue({ source: init.documents, read: (ref) => this.#read(ref), onReady });
     this.#running = this.#goOn();
+  }
+
+  get isReadingDocuments(): boolean {
+    return this.#texts?.isBusy === true;
   }
 
   changed(bucket: string, key: string): void {
@@ -108,6 +118,7 @@ export class Follower {
   async stop(): Promise<void> {
     this.#stopped.abort();
     this.#endPause();
+    await this.#texts?.stop();
     await this.#running;
   }
 
@@ -209,7 +220,7 @@ export class Follower {
       for (let bytes = 0; from < changed.length && batch.length < BATCH_KEYS && bytes < BATCH_BYTES; from += 1) {
         const document = await this.#documentOf(changed[from]);
         if (document !== undefined) batch.push(document);
-        bytes += document?.values.reduce((sum, value) => sum + value.bytes.length, 0) ?? 0;
+        bytes += document?.values.reduce((sum, value) => sum + (value.text ?? value.bytes).length, 0) ?? 0;
       }
       if (batch.length > 0) await this.#init.index.add(batch);
       this.#workedMs += performance.now() - beganMs;
@@ -231,16 +242,29 @@ export class Follower {
     // File parts are not searchable and may total gigabytes, so they are not read.
     if (isInternalBucket(bucket)) return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
-      const object = await this.#init.store.read(ref);
-      const stored = object === undefined ? undefined : storedKey(ref, object, this.#init.showsLatest(bucket));
-      if (object !== undefined && stored === undefined) return undefined;
-      const values = (stored?.values ?? []).map(({ value, contentType }) => ({ bytes: value, contentType }));
+      const stored = await this.#read(ref);
+      const taken = this.#texts?.take(ref, stored);
+      const values = (stored?.values ?? []).map(({ value, contentType }, at) => ({
+        bytes: value,
+        contentType,
+        text: taken?.texts[at],
+      }));
       const writtenAt = Math.max(0, ...(stored?.values ?? []).map((value) => value.writtenAt));
-      return { bucket, key, partition, leaf, hash: stored?.hash, values, writtenAt };
+      return { bucket, key, partition, leaf, hash: (taken ?? stored)?.hash, values, writtenAt };
     } catch (error) {
-      if (error instanceof CorruptRecordError) return undefined;
-      throw error;
+      if (!(error instanceof CorruptRecordError)) throw error;
+      this.#texts?.take(ref, undefined);
+      return undefined;
     }
+  }
+
+  /** @throws CorruptRecordError */
+  async #read(ref: KeyRef): Promise<StoredKey | undefined> {
+    const object = await this.#init.store.read(ref);
+    if (object === undefined) return undefined;
+    const stored = storedKey(ref, object, this.#init.showsLatest(ref.bucket));
+    if (stored === undefined) throw new CorruptRecordError('The record cannot be decoded.');
+    return stored;
   }
 }
 

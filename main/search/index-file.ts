@@ -21,10 +21,11 @@ import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
 import { decode, findIn, passagesOf, type Decoded } from './texts.ts';
+import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { termsOf } from './words.ts';
 
 /** Increase this when the tables or the tokenization change. */
-const VERSION = 9;
+const VERSION = 10;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -53,6 +54,7 @@ const TABLES = `
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
   ${LINK_TABLES}
   ${DATE_TABLES}
+  ${TEXT_TABLE}
   PRAGMA user_version = ${VERSION};`;
 
 interface KeyRow {
@@ -100,6 +102,7 @@ export function openIndex(file: string): IndexCalls {
   });
   const links = new LinkTables({ all, run });
   const dates = new DateTables({ all, run });
+  const texts = new TextTable({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = (partition: number, { id, leaf, hash }: Omit<KeyRow, 'bucket' | 'key'>): void => {
@@ -108,6 +111,7 @@ export function openIndex(file: string): IndexCalls {
     run('DELETE FROM keys WHERE id = ?', id);
     links.forget(id);
     dates.forget(id);
+    texts.forget(id);
     sums.fold(partition, leaf, hash);
   };
   const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
@@ -150,6 +154,7 @@ export function openIndex(file: string): IndexCalls {
       run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
       links.add(id, document, values);
       dates.add(id, bucket, values);
+      texts.add(id, document);
     }
     sums.fold(partition, leaf, hash);
   };
@@ -224,7 +229,7 @@ export function openIndex(file: string): IndexCalls {
         if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
       return [...found.values()].slice(from, from + limit);
     },
-    explain: (words, documents) => documents.map(({ key, values }) => findIn(key, values, words)),
+    explain: (words, documents) => documents.map((one) => findIn(one.key, texts.valuesOf(one), words)),
     close() {
       try {
         save();

@@ -45,6 +45,7 @@ export interface SearchInit {
   readonly team: string;
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
+  readonly documents?: FollowerInit['documents'];
   readonly log: Log;
 }
 
@@ -83,14 +84,22 @@ interface Opened {
   stop(): Promise<void>;
 }
 
-function openIndexOf({ dataDir, store, team, partitions, engine, log }: SearchInit): Opened {
+function openIndexOf({ dataDir, store, team, partitions, engine, documents, log }: SearchInit): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
   let isStopping = false;
   const failed = (error: unknown): void => {
     if (!isStopping) log('warn', 'The search index could not go on; it is tried again.', { err: error });
   };
   const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`), failed);
-  const follower = new Follower({ store, index, partitions, showsLatest, isBusy: loopWatch(), onError: failed });
+  const follower = new Follower({
+    store,
+    index,
+    partitions,
+    showsLatest,
+    documents,
+    isBusy: loopWatch(),
+    onError: failed,
+  });
   const stopNotices = engine.onNotice((notice) => {
     if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
   });
@@ -116,7 +125,7 @@ function openIndexOf({ dataDir, store, team, partitions, engine, log }: SearchIn
     linkIndex: { ...index, catchUp, read },
     async find(query) {
       const { words, from, limit } = query;
-      const complete = await follower.catchUp();
+      const complete = (await follower.catchUp()) && !follower.isReadingDocuments;
       const keys = await index.find({ ...query, limit: limit + 1 });
       const page = await Promise.all(keys.slice(0, limit).map(read));
       const found = await index.explain(

@@ -6,6 +6,8 @@ import { begunWords, placeIn, type QueryWord } from './words.ts';
 export interface Value {
   readonly bytes: Uint8Array;
   readonly contentType: string;
+  /** The extracted text of a document such as a PDF. */
+  readonly text?: string | undefined;
 }
 
 /** A value with its text, which is `undefined` if the value is binary. */
@@ -32,8 +34,8 @@ const SNIPPET_CHARS = 160;
 /** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
-export function decode({ bytes, contentType }: Value): Decoded {
-  return { text: readText(bytes, contentType)?.value, contentType };
+export function decode({ bytes, contentType, text }: Value): Decoded {
+  return { text: text ?? readText(bytes, contentType)?.value, contentType };
 }
 
 /** Returns nothing for binary values. */

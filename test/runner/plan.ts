@@ -46,6 +46,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
       'test/unit/main/cli/cli.test.ts',
+      'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/member/own-records.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
@@ -71,6 +72,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     files: [
       'test/cluster/copies.test.ts',
       'test/cluster/departures.test.ts',
+      'test/cluster/file-text.test.ts',
       'test/cluster/local-copies.test.ts',
       'test/cluster/old-backup.test.ts',
       'test/cluster/ring-change.test.ts',
