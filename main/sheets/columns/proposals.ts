@@ -85,7 +85,7 @@ export function withChoices(choices: readonly string[], values: Iterable<string>
   return [...all];
 }
 
-function repeatedWords(cells: readonly Cell[]): readonly string[] | undefined {
+export function repeatedWords(cells: readonly Cell[]): readonly string[] | undefined {
   const values = new Set<string>();
   for (const cell of cells) {
     if (cell instanceof CalendarDate || values.add(cellToText(cell)).size > PROPOSED_CHOICES_MAX) return undefined;
