@@ -197,7 +197,10 @@ function propertiesOf(note: Note): Parameters<typeof noteItem>[2] {
 function bodyOf({ textContent, textContentHtml }: Note): string {
   // Keep writes each line as a paragraph.
   if (FORMATTING.test(textContentHtml)) return htmlToMarkdown(textContentHtml.replaceAll(/<\/p><p\b[^<>]*>/g, '<br>'));
-  return textContent.split(/\r\n?|\n/).map(markdownOfLine).join('\n');
+  return textContent
+    .split(/\r\n?|\n/)
+    .map(markdownOfLine)
+    .join('\n');
 }
 
 /** Escapes plain text. Typed list markers and web addresses mean the same in Markdown. */

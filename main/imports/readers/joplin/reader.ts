@@ -53,7 +53,9 @@ export const joplinReader: Reader = {
 };
 
 function layoutOf({ files }: Source) {
-  const root = folderOf(files.find(({ path }) => ITEM.test(path) && !/(?:^|\/)resources\/[^/]+$/.test(path))?.path ?? '');
+  const root = folderOf(
+    files.find(({ path }) => ITEM.test(path) && !/(?:^|\/)resources\/[^/]+$/.test(path))?.path ?? '',
+  );
   const [items, resources] = [new Map<string, SourceFile>(), new Map<string, SourceFile>()];
   const others: SourceFile[] = [];
   for (const file of files) {
@@ -114,7 +116,11 @@ class Conversion {
 
   #notebooksAbove(entry: Entry): readonly Entry[] {
     const found: Entry[] = [];
-    for (let at = this.#entries.get(parentOf(entry)); at && found.length < DEPTH_MAX; at = this.#entries.get(parentOf(at)))
+    for (
+      let at = this.#entries.get(parentOf(entry));
+      at && found.length < DEPTH_MAX;
+      at = this.#entries.get(parentOf(at))
+    )
       found.push(at);
     return found;
   }

@@ -41,7 +41,11 @@ export function typedColumn(name: string, type: string | undefined, cells: reado
 }
 
 function statedKind(type: string, cells: readonly string[]): Typed | undefined {
-  if (type === 'multi_select') return choices(cells.flatMap((cell) => cell.split(SEPARATOR)), true);
+  if (type === 'multi_select')
+    return choices(
+      cells.flatMap((cell) => cell.split(SEPARATOR)),
+      true,
+    );
   if (SELECTS.has(type)) return choices(cells, false);
   if (!PEOPLE.has(type)) return undefined;
   const isSeveral = cells.some((cell) => cell.includes(SEPARATOR));
@@ -96,7 +100,8 @@ function dates(cells: readonly string[]): Typed | undefined {
 
 function timestampOf(text: string, order: DayOrder | undefined): string | undefined {
   // The end of a range within one day is only a time.
-  const [, date = text, hours, minutes = '', half, zone = ''] = TIME.exec(/^\d\d?:/.test(text) ? `- ${text}` : text) ?? [];
+  const [, date = text, hours, minutes = '', half, zone = ''] =
+    TIME.exec(/^\d\d?:/.test(text) ? `- ${text}` : text) ?? [];
   const day = date === '-' && hours !== undefined ? '' : dateOf(date, order);
   if (day === undefined || day === 'either') return undefined;
   if (hours === undefined) return day;

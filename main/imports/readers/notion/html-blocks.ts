@@ -57,7 +57,8 @@ function joinedLists(nodes: readonly HtmlChild[]): HtmlChild[] {
     const last = joined.at(-1);
     const isList = typeof node === 'object' && (node.name === 'ul' || node.name === 'ol');
     const restarts = isList && node.attributes['start'] === '1';
-    if (isList && !restarts && typeof last === 'object' && last.name === node.name) last.children.push(...node.children);
+    if (isList && !restarts && typeof last === 'object' && last.name === node.name)
+      last.children.push(...node.children);
     else joined.push(node);
   }
   return joined;
@@ -76,7 +77,8 @@ function formula(node: HtmlNode): readonly HtmlChild[] | undefined {
 function embedded(node: HtmlNode, targets: Targets): readonly HtmlChild[] | undefined {
   const { name, attributes } = node;
   const textOf = (part: string): string => plain(findAll(node, (one) => has(one, part))).trim();
-  if (has(node, 'property-icon') || (name === 'img' && (has(node, 'icon') || has(node, 'notion-static-icon')))) return [];
+  if (has(node, 'property-icon') || (name === 'img' && (has(node, 'icon') || has(node, 'notion-static-icon'))))
+    return [];
   if (name === 'a' && has(node, 'bookmark')) {
     const link = element('a', [textOf('bookmark-title') || (attributes['href'] ?? '')], attributes);
     return [element('p', [link, element('br', []), textOf('bookmark-description')])];
@@ -100,7 +102,9 @@ function container(node: HtmlNode, inner: (nodes: readonly HtmlChild[]) => HtmlC
   const isBox = (child: HtmlChild): child is HtmlNode => typeof child === 'object' && has(child, 'checkbox');
   const box = children.find(isBox);
   if (name === 'li' && box !== undefined)
-    return element('li', inner(children.filter((child) => child !== box)), { [TICKED]: String(has(box, 'checkbox-on')) });
+    return element('li', inner(children.filter((child) => child !== box)), {
+      [TICKED]: String(has(box, 'checkbox-on')),
+    });
   if (has(node, 'checkbox')) return element('span', [has(node, 'checkbox-on') ? '☑' : '☐']);
   if (has(node, 'selected-value')) return element('span', [...children, ' ']);
   if (has(node, 'callout')) {

@@ -46,7 +46,10 @@ function withoutProperties(body: string, cells: ReadonlyMap<string, string>): st
     const name = nameOf(line, cells.keys()) ?? '';
     const cell = cells.get(name) ?? '';
     const count = cell.split('\n').length;
-    const value = lines.slice(at, at + count).join('\n').slice(name.length + 2);
+    const value = lines
+      .slice(at, at + count)
+      .join('\n')
+      .slice(name.length + 2);
     const isSame = cell !== '' && comparable(value) === comparable(cell);
     if (!isSame) kept.push(line);
     at += isSame ? count : 1;
@@ -61,7 +64,10 @@ function withCallouts(body: string): string {
   const open: number[] = [];
   const marked = mapProse(body, (line) => (/^[ \t]*<\/?aside>[ \t]*$/.test(line) ? `\0${line}` : line));
   const quoted = (line: string): string =>
-    open.reduceRight((text, indent) => `${' '.repeat(indent)}> ${text.replace(new RegExp(`^ {0,${indent}}`), '')}`, line);
+    open.reduceRight(
+      (text, indent) => `${' '.repeat(indent)}> ${text.replace(new RegExp(`^ {0,${indent}}`), '')}`,
+      line,
+    );
   const lines: string[] = [];
   for (const line of marked.split('\n')) {
     const indent = line.startsWith('\0') ? CALLOUT.exec(line.slice(1))?.[1] : undefined;
@@ -103,5 +109,7 @@ function linkIn(rest: string, targets: Targets) {
 /** Notion writes a title as a label without escaping it, and labels a picture without a caption with its path. */
 function withSafeLabel(before: string, title: string, target: string): string {
   const label = [title, target].find((one) => before.endsWith(`[${one}`));
-  return label === undefined ? before : before.slice(0, before.length - label.length) + escaped(title).replaceAll('|', '\\|');
+  return label === undefined
+    ? before
+    : before.slice(0, before.length - label.length) + escaped(title).replaceAll('|', '\\|');
 }

@@ -56,7 +56,9 @@ async function noteOf(block: Block, workspace: Workspace): Promise<readonly Item
   const database = workspace.databases.get(block.id);
   const record = of?.database.records.get(of.row);
   const parts = [
-    of && record && `[${labelOf(workspace.notes.get(of.database.block.id)?.title)} › ${labelOf(record.key)}](${workspace.addressOf(place, record)})`,
+    of &&
+      record &&
+      `[${labelOf(workspace.notes.get(of.database.block.id)?.title)} › ${labelOf(record.key)}](${workspace.addressOf(place, record)})`,
     page?.markdown(workspace.targetsFrom(place, [block.folder]), of?.row.cells).replace(/^\n+/, ''),
     database && rowList(database, place, workspace),
   ];

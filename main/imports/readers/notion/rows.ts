@@ -47,7 +47,11 @@ export function tableOf(grid: Grid, pages: readonly RowPage[]): Table {
     byId.delete(id ?? '');
     return { cells: values, title: values.get(titleName) ?? '', page };
   });
-  pair(rows, [...byId.values()], names.filter((name) => name !== titleName));
+  pair(
+    rows,
+    [...byId.values()],
+    names.filter((name) => name !== titleName),
+  );
   // Only HTML states types. Its pages also have the columns that the exported view hides.
   const types = new Map<string, string>();
   const shown = new Set(names);

@@ -69,7 +69,10 @@ export class Workspace {
       if (grid !== undefined) grids.set(block, grid);
       if (grid !== undefined || page !== undefined) this.#pageTitles.set(block.id, page?.title || block.name);
       const owner = owners.get(block.folder);
-      children.set(owner, children.get(owner) ?? []).get(owner)?.push(block);
+      children
+        .set(owner, children.get(owner) ?? [])
+        .get(owner)
+        ?.push(block);
     }
     for (const [block, grid] of grids)
       await this.#loadDatabase(block, grid, children.get(block)?.filter((child) => !grids.has(child)) ?? []);
@@ -178,7 +181,9 @@ export class Workspace {
     const owner = this.layout.owners.get(folder);
     const name = posix.basename(folder).replace(/ [0-9a-f]{32}$/, '');
     const note =
-      owner === undefined ? this.#titles.claim(this.#folderKeyOf(parentOf(folder)), name, '.md') : this.#noteKeyOf(owner);
+      owner === undefined
+        ? this.#titles.claim(this.#folderKeyOf(parentOf(folder)), name, '.md')
+        : this.#noteKeyOf(owner);
     const key = `${note.slice(0, -'.md'.length)}/`;
     this.#folders.set(folder, key);
     return key;
@@ -196,7 +201,10 @@ export class Workspace {
       if (!isShared) database.bucket = buckets.claim('', name.normalize('NFC').slice(0, read), '');
       const titles = isShared ? this.#titles : new Titles();
       for (const row of database.rows)
-        database.records.set(row, { key: titles.claim('', row.title, ''), ...(!isShared && { bucket: database.bucket }) });
+        database.records.set(row, {
+          key: titles.claim('', row.title, ''),
+          ...(!isShared && { bucket: database.bucket }),
+        });
     }
   }
 }

@@ -65,7 +65,10 @@ test('IM-42 attachments of Keep arrive under either extension, and the rest is r
 });
 
 test('IM-43 Keep notes with equal or no titles keep their keys when newer notes are added', async () => {
-  const files = { 'b.json': note({ title: 'A/B', textContent: 'old' }), 'c.json': note({ textContent: 'Call Ada\nx' }) };
+  const files = {
+    'b.json': note({ title: 'A/B', textContent: 'old' }),
+    'c.json': note({ textContent: 'Call Ada\nx' }),
+  };
   const { keys, text } = await imported({ ...files, 'a.json': note({ title: 'A/B' }, 5), '2026.json': note({}) });
   assert.deepEqual(keys, ['2026.md', 'A-B (2).md', 'A-B.md', 'Call Ada.md']);
   assert.equal(text('A-B.md'), (await imported(files)).text('A-B.md'));

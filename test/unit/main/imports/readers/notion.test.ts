@@ -101,7 +101,14 @@ test("IM-53 a single database becomes the table of the import's bucket, and its 
     v.parse(columns, tables.get('b')).map(({ field, kind }) => `${field} ${kind}`),
     ['Name text', 'Hours number', 'Tags choices', 'Remark text', 'Plan file', 'Page file'],
   );
-  assert.deepEqual(record('Paint'), { Name: 'Paint', Hours: 1, Tags: ['a', 'b c'], Remark: '', Plan: null, Page: null });
+  assert.deepEqual(record('Paint'), {
+    Name: 'Paint',
+    Hours: 1,
+    Tags: ['a', 'b c'],
+    Remark: '',
+    Plan: null,
+    Page: null,
+  });
   assert.deepEqual(links('Paint (2)'), ['Tasks/Paint/a b.pdf', 'Tasks/Paint.md']);
   assert.equal(text('Tasks/Paint.md'), '---\ntags: [a]\n---\n[Tasks › Paint (2)](../Paint%20%282%29)\n\nHours: text\n');
   assert.equal(text('Tasks/Stray.md'), 'Hours: 9\n');
