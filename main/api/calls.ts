@@ -1,5 +1,6 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
+import { DAILY_BACKUP_CALLS } from '../backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../columns/calls.ts';
 import type { CallName } from '../contract/index.ts';
 import { COUNT_CALLS } from '../counts/calls.ts';
@@ -53,6 +54,7 @@ const DECLARED = {
   ...SEARCH_CALLS,
   ...LINK_CALLS,
   ...BACKUP_CALLS,
+  ...DAILY_BACKUP_CALLS,
   ...SHEET_CALLS,
   ...IMPORT_CALLS,
   ...TEAM_CALLS,

@@ -1,7 +1,6 @@
-/** Imports the records of an archived store on this device. The client sends no bytes and only polls for progress. */
+/** Imports an archived store or a daily backup on this device. The client sends no bytes and only polls for progress. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
-import type { ArchivedStores } from './archive.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import type { ImportPart, ImportReport } from '../contract/index.ts';
@@ -11,13 +10,6 @@ import { startImport, type ImportChoice, type Importing } from './transfer-impor
 /** Interval between progress reports. */
 const PART_MS = 500;
 
-interface SetAsideChoice {
-  /** Name of the folder. */
-  readonly from: string;
-  readonly stores: Pick<ArchivedStores, 'open' | 'settle'>;
-  readonly options: ImportChoice;
-}
-
 export class ArchiveImport implements Transfer {
   readonly #importing: Importing;
   readonly #records: StoredRecords;
@@ -26,20 +18,21 @@ export class ArchiveImport implements Transfer {
   readonly #done: Promise<void>;
   #isOver = false;
 
-  private constructor(engine: Engine, records: StoredRecords, { from, stores, options }: SetAsideChoice) {
+  /** @param onWhole Called if the team has every record at the end. Its failure is ignored. */
+  constructor(engine: Engine, records: StoredRecords, options: ImportChoice, onWhole?: () => Promise<void>) {
     this.#records = records;
     this.#importing = startImport(engine, bytesOf(records, this.#stopped.signal), options);
     this.#done = this.#importing.done.then(async (report) => {
-      // Stop offering this archived store for import. If that cannot be saved, the store is simply offered again.
-      if (isWhole(this.#withDamaged(report))) await stores.settle(from).catch(() => undefined);
+      if (isWhole(this.#withDamaged(report))) await onWhole?.().catch(() => undefined);
       this.#isOver = true;
     });
     this.#done.catch(() => undefined);
   }
 
-  /** @throws ApiError `NOT_FOUND`, `OVERLOADED`. */
-  static async begin(engine: Engine, choice: SetAsideChoice): Promise<ArchiveImport> {
-    return new ArchiveImport(engine, await choice.stores.open(choice.from), choice);
+  /** Waits for the end of the import. */
+  async report(): Promise<ImportReport> {
+    await this.#done;
+    return this.#withDamaged(this.#importing.soFar());
   }
 
   /** @throws if reading the store fails. */

@@ -32,6 +32,8 @@ export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
+/** The field of a line that names a part in the folder of a daily backup, instead of containing it. */
+export const STORED_PART_FIELD = 'storedAs';
 /** Text that JSON escaping expands by more than this factor is written as base64. */
 const ESCAPED_MAX = 2;
 /**
@@ -143,6 +145,11 @@ export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     throw new ApiError('BAD_REQUEST', 'The line is no JSON object: it has a bucket, a key and a value.');
   }
+  if (Object.hasOwn(parsed, STORED_PART_FIELD))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'The contents of this file are in the backup folder. Restore the backup from there, as "ringleaf import FILE" does.',
+    );
   if (Object.hasOwn(parsed, 'settings')) {
     const { bucket, settings, ...others } = checkParams(SETTINGS_LINE, parsed);
     return {

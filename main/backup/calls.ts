@@ -3,7 +3,9 @@
  * or sends one chunk per call, and neither side holds more than a few chunks. HTTP streams instead: see
  * api/http/routes/transfer.ts.
  */
+import { isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
+import { PASSPHRASE_CHARS_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -13,11 +15,13 @@ import type { UnreplicatedFiles } from '../files/unreplicated-files.ts';
 import { bucket, feedParams, flag, key, optional, text, transferParams } from '../formats/schemas.ts';
 import { ArchiveImport } from './archive-import.ts';
 import type { ArchivedStores } from './archive.ts';
+import type { DailyBackups } from './daily/daily-backups.ts';
 import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
 
 export interface BackupHost extends EngineHost {
   readonly transfers: WindowTransfers;
   readonly setAside: Pick<ArchivedStores, 'open' | 'settle'>;
+  readonly backups: DailyBackups;
   readonly session: {
     readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined };
     readonly level: ImportLevel;
@@ -33,6 +37,14 @@ interface SheetSelection {
 }
 
 const FOLDER_CHARS_MAX = 256;
+const PATH_CHARS_MAX = 4_096;
+
+export const absolutePath = v.pipe(
+  text(PATH_CHARS_MAX),
+  v.check((path) => isAbsolute(path) && !path.includes('\0'), 'an absolute path'),
+  v.transform((path) => resolve(path)),
+);
+export const backupSource = v.strictObject({ file: absolutePath, passphrase: optional(text(PASSPHRASE_CHARS_MAX)) });
 
 export const BACKUP_CALLS = defineCalls<BackupHost>()({
   startExport: {
@@ -62,14 +74,23 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
   },
 
   startImport: {
-    params: v.strictObject({ dryRun: v.boolean(), bringBack: flag, from: optional(text(FOLDER_CHARS_MAX)) }),
-    async handle(host, { from, ...choice }) {
+    params: v.strictObject({
+      dryRun: v.boolean(),
+      bringBack: flag,
+      from: optional(text(FOLDER_CHARS_MAX)),
+      backup: optional(backupSource),
+    }),
+    async handle(host, { from, backup, ...choice }) {
       const { imports } = host.transfers;
       const engine = engineOf(host);
       const { files, level } = host.session;
       const options = { ...choice, level, alone: files.scarce ?? { note: () => Promise.resolve() } };
-      if (from === undefined) return imports.add(new ImportTransfer(engine, options));
-      const transfer = await ArchiveImport.begin(engine, { from, stores: host.setAside, options });
+      let transfer: ArchiveImport;
+      if (backup !== undefined)
+        transfer = new ArchiveImport(engine, await host.backups.open(backup.file, backup.passphrase), options);
+      else if (from !== undefined)
+        transfer = new ArchiveImport(engine, await host.setAside.open(from), options, () => host.setAside.settle(from));
+      else return imports.add(new ImportTransfer(engine, options));
       try {
         return imports.add(transfer);
       } catch (error) {

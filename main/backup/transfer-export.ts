@@ -41,6 +41,11 @@ export interface ExportChoice {
   readonly isReachable?: boolean;
   /** Called before the first line if newer writes may be missing, with the devices that may have them. */
   readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
+  /**
+   * Returns the line for a file's part, or `undefined` if the part is unavailable. The file is then marked, and the
+   * export continues. `read` fetches the part.
+   */
+  readonly partLine?: (key: string, read: () => Promise<ExportOutcome | undefined>) => Promise<string | undefined>;
 }
 
 /** @throws ApiError when a partition or a key cannot be read. */
@@ -117,6 +122,7 @@ interface Reading {
   readonly acceptsStale: boolean;
   /** True if the caller was warned that the export may be incomplete. */
   readonly isTold: boolean;
+  readonly partLine: ExportChoice['partLine'];
 }
 
 interface Exported {
@@ -131,7 +137,7 @@ interface Exported {
 async function readingOf(
   engine: Engine,
   { names, settings, unasked, isMaybeStale }: Exported,
-  { isReachable = false, onStale }: ExportChoice,
+  { isReachable = false, onStale, partLine }: ExportChoice,
 ): Promise<Reading> {
   // File parts may be unreachable even if all records are reachable.
   const looked = names
@@ -145,19 +151,24 @@ async function readingOf(
   if (!acceptsStale) requireCompleteListing(unasked, isShort, away.field.away);
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) onStale?.(away.field);
-  return { acceptsStale, isTold };
+  return { acceptsStale, isTold, partLine };
 }
 
 async function* keyLines(
   engine: Engine,
   bucket: string,
-  { acceptsStale, isTold }: Reading,
+  { acceptsStale, isTold, partLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
   const batched = inBatches(engine);
   const readFrom = async (from: string, key: string): Promise<ExportOutcome> =>
     expect(await ask(batched, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
   const read = (key: string): Promise<ExportOutcome> => readFrom(bucket, key);
+  const readPart = (key: string): Promise<ExportOutcome | undefined> =>
+    readFrom(PARTS_BUCKET, key).catch((error: unknown) => {
+      if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
+      throw error;
+    });
   for await (const { key, found } of everyKey(engine, {
     bucket,
     withDeleted: true,
@@ -167,18 +178,24 @@ async function* keyLines(
   })) {
     let isWithoutContents = false;
     for (const part of partsOf(found)) {
-      const stored = await readFrom(PARTS_BUCKET, part).catch((error: unknown) => {
-        if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
-        throw error;
-      });
-      if (stored?.siblings.some(({ value }) => value !== undefined) === true)
-        yield { text: keyLine(PARTS_BUCKET, part, stored), kind: 'part' };
-      else if (acceptsStale) isWithoutContents = true;
+      const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
+      if (text !== undefined) yield { text, kind: 'part' };
+      else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
       else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
     }
     if (found.siblings.length > 0)
       yield { text: keyLine(bucket, key, found), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
   }
+}
+
+async function lineWithContents(
+  key: string,
+  read: () => Promise<ExportOutcome | undefined>,
+): Promise<string | undefined> {
+  const stored = await read();
+  return stored?.siblings.some(({ value }) => value !== undefined) === true
+    ? keyLine(PARTS_BUCKET, key, stored)
+    : undefined;
 }
 
 /** Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check. */

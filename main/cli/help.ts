@@ -171,6 +171,18 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   repair: { words: '[BUCKET]', does: 'compare all copies now', options: ['bucket'] },
   doctor: { words: '', does: 'say why it does not sync, and what to do' },
   dial: { words: 'HOST:PORT', does: 'connect to a device by its address', options: ['forget'] },
+  backups: {
+    words: '[ACTION] [DIR]',
+    does: 'show, set up, run or list daily backups',
+    options: ['keep', 'encrypt'],
+    more: `  ringleaf backups              show the folder and the last backup
+  ringleaf backups set DIR      back up each day into this folder
+  ringleaf backups run          back up now
+  ringleaf backups list [DIR]   list the backups in a folder
+  ringleaf backups off          stop backing up; the backups stay
+  ringleaf import FILE          restore a backup
+A passphrase is read from the terminal, or from RINGLEAF_BACKUP_PASSPHRASE.`,
+  },
   export: {
     words: '[BUCKET]',
     does: 'print a backup, or a bucket as a table',
@@ -224,6 +236,8 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   days: ['N', 'how far to look ahead; 30 by default'],
   'bytes-max': ['N', 'the limit for local copies that are not kept'],
   bucket: ['B', 'the bucket that it is about'],
+  keep: ['N', 'how many backups to keep; 30 at first'],
+  encrypt: ['true|false', 'encrypt backups with a passphrase'],
   'expires-in-s': ['N', 'how long the invite is good'],
   'dry-run': ['', 'say what would be written, and write nothing'],
   'bring-back': ['', 'also write back what was changed or deleted since the backup'],
@@ -278,7 +292,7 @@ const OTHER_NAMES: Readonly<Record<string, CommandName>> = {
   keys: 'ls',
   find: 'search',
   merge: 'resolve',
-  backup: 'export',
+  backup: 'backups',
 };
 
 export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] {

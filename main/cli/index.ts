@@ -71,6 +71,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   remove: async () => (await team()).remove,
   export: async () => (await transfer()).exportAll,
   import: async () => (await transfer()).importAll,
+  backups: async () => (await import('./backup-commands.ts')).backups,
   repair: async () => (await team()).repair,
   doctor: async () => (await finding()).doctor,
   dial: async () => (await finding()).dial,

@@ -28,6 +28,8 @@ export const OPTIONS = {
   format: { type: 'string' },
   from: { type: 'string' },
   at: { type: 'string' },
+  keep: { type: 'string' },
+  encrypt: { type: 'string' },
   'expires-in-s': { type: 'string' },
   'dry-run': { type: 'boolean' },
   'bring-back': { type: 'boolean' },

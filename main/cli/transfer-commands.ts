@@ -6,6 +6,7 @@ import type { ErrorCode, ImportReport, SheetReport } from '../contract/index.ts'
 import { REPORTED_ROWS_MAX } from '../sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
+import { isDailyBackup, restoreRequest } from './backup-commands.ts';
 import { backupOf } from './backup-of.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
@@ -110,6 +111,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   const bucket = call.option('bucket');
   if (SHEET_NAME.test(file) && bucket === undefined)
     throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
+  if (bucket === undefined && isDailyBackup(file)) return showImport(call, await restoreRequest(call, file));
   const body = file === '-' ? process.stdin : await openFile(file);
   if (bucket === undefined) return importNamed(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
@@ -147,13 +149,11 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
   const query = { ...(call.dryRun && { dryRun: 'true' }), ...(call.bringsBack && { bringBack: 'true' }) };
-  const ask: MemberRequest = {
-    method: 'POST',
-    path: at('import'),
-    query,
-    headers: { 'content-type': call.option('type') },
-    body,
-  };
+  const headers = { 'content-type': call.option('type') };
+  return showImport(call, { method: 'POST', path: at('import'), query, headers, body });
+}
+
+async function showImport(call: Invocation, ask: MemberRequest): Promise<ExitCode> {
   const report = (await finished(call, ask)) as ImportReport;
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {

@@ -20,10 +20,14 @@ export interface BackupCalls {
    * Starts an import.
    * - `bringBack` overwrites values that were replaced since the export.
    * - `from` imports an archived store, so no bytes are sent.
+   * - `backup` likewise imports a daily backup from a folder of this device.
    */
-  startImport: (params: { readonly dryRun: boolean; readonly bringBack?: boolean; readonly from?: string }) => {
-    readonly transferId: string;
-  };
+  startImport: (params: {
+    readonly dryRun: boolean;
+    readonly bringBack?: boolean;
+    readonly from?: string;
+    readonly backup?: { readonly file: string; readonly passphrase?: string };
+  }) => { readonly transferId: string };
   /** Sends the next chunk in base64, or only polls. Returns the progress within a second. */
   feedImport: (params: {
     readonly transferId: string;

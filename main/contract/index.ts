@@ -4,6 +4,7 @@
  */
 import type { BackupCalls } from './backup.ts';
 import type { CountCalls } from './counts.ts';
+import type { DailyBackupCalls } from './daily-backups.ts';
 import type { DeviceCalls } from './device.ts';
 import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
@@ -28,6 +29,7 @@ export type * from './activity.ts';
 export type * from './backup.ts';
 export type * from './closing.ts';
 export type * from './counts.ts';
+export type * from './daily-backups.ts';
 export type * from './device.ts';
 export type * from './editing.ts';
 export type * from './error-code.ts';
@@ -69,6 +71,7 @@ export type Calls = RecordCalls &
   SearchCalls &
   LinkCalls &
   BackupCalls &
+  DailyBackupCalls &
   SheetCalls &
   FileImportCalls &
   TeamCalls &

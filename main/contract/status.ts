@@ -1,6 +1,7 @@
 /** This member's health. */
 import type { ActivityPage } from './activity.ts';
 import type { Closing } from './closing.ts';
+import type { BackupSummary } from './daily-backups.ts';
 import type { AccessInfo } from './device.ts';
 import type { DoctorReport } from './doctor-report.ts';
 import type { LevelInfo } from './level.ts';
@@ -90,6 +91,8 @@ export interface Status {
   /** Why this device is quarantined, or `null`: a clone of its data folder is running, or the folder is an old copy. */
   readonly quarantine: string | null;
   readonly closing: Closing;
+  /** Absent while daily backups are off. */
+  readonly backup?: BackupSummary;
   readonly warnings: readonly string[];
   /** @internal `warnings` in translatable form, in the same order. Not sent over HTTP or to phones. */
   readonly warningPhrases?: readonly (Phrase | string)[];

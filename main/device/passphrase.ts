@@ -57,7 +57,7 @@ export function askAtTerminal(terminal: Terminal, say: (text: string) => void): 
 }
 
 /** Reads one line without echo. */
-function hiddenLine(terminal: Terminal): Promise<string> {
+export function hiddenLine(terminal: Terminal): Promise<string> {
   return new Promise((resolve, reject) => {
     let line: readonly string[] = [];
     const end = (settle: () => void): void => {

@@ -48,7 +48,7 @@ const PART_TIMEOUT_MS = 60_000;
 /** After this timeout, fallbacks replace unresponsive owners. */
 const OWNERS_TIMEOUT_MS = 20_000;
 const PAGE = 1_000;
-const PART_TYPE = 'application/vnd.ringleaf.part';
+export const PART_TYPE = 'application/vnd.ringleaf.part';
 const NOTE_TYPE = 'application/json';
 /** These waits outlast a member's restart or a change of Wi-Fi network. */
 const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];

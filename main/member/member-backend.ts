@@ -38,6 +38,7 @@ import type { NameChange, OwnNames } from '../device/own-names.ts';
 import type { LocalState } from './local-state.ts';
 import { peerWarnings } from '../device/peer-address.ts';
 import type { ArchivedStores } from '../backup/archive.ts';
+import { DailyBackups } from '../backup/daily/daily-backups.ts';
 import { removedPhrase } from '../team/membership.ts';
 import { TeamLifecycle } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
@@ -75,6 +76,7 @@ export async function openBackend(init: BackendInit): Promise<MemberBackend> {
 class LocalBackend implements MemberBackend {
   readonly metrics: Metrics;
   readonly editing: Editing;
+  readonly backups: DailyBackups;
   readonly activity = new ActivityLog(Date.now);
   readonly links = new FileLinks();
   readonly manifests = new Map<string, Manifest>();
@@ -99,7 +101,11 @@ class LocalBackend implements MemberBackend {
       asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
       join: (invitation) => this.join(invitation),
     });
-    this.metrics = createMetrics({ counts: () => this.counts(), engine: () => this.engine() });
+    this.metrics = createMetrics({
+      counts: () => this.counts(),
+      engine: () => this.engine(),
+      backup: () => this.backups.summary(),
+    });
     this.#stay = new TeamLifecycle({
       ...init,
       activity: this.activity,
@@ -119,6 +125,18 @@ class LocalBackend implements MemberBackend {
         const { session } = this.#stay;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
         return { id: session.charter.team.id, engine: session.engine, moves: session.moves, files: session.files };
+      },
+    });
+    this.backups = new DailyBackups({
+      dataDir: options.dataDir,
+      log,
+      wallMs: Date.now,
+      nowMs: () => performance.now(),
+      team: () => {
+        const { session } = this.#stay;
+        if (session === undefined || this.membership()?.status === 'removed') return undefined;
+        const { id, name } = session.charter.team;
+        return { id, name, memberId: this.memberId, deviceName: this.name, engine: session.engine };
       },
     });
     this.#entering = new Entering({
@@ -185,6 +203,7 @@ class LocalBackend implements MemberBackend {
   async resume(): Promise<void> {
     await this.#stay.resume();
     await this.editing.resume();
+    await this.backups.resume();
   }
 
   async online(): Promise<void> {
@@ -280,6 +299,7 @@ class LocalBackend implements MemberBackend {
 
   async stop(): Promise<void> {
     this.#newcomer.stop();
+    await this.backups.stop();
     await this.editing.stop();
     await this.#stay.stop();
   }

@@ -67,7 +67,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
  * Hides this computer's paths and addresses from a phone. Warnings are hidden too: they contain paths, and can only be
  * acted on at the computer.
  */
-function withoutSetup({ setAside: _, warningPhrases: __, ...status }: Status): Status {
+function withoutSetup({ setAside: _, warningPhrases: __, backup: ___, ...status }: Status): Status {
   const { access, closing, disk } = status;
   return {
     ...status,

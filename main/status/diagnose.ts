@@ -8,8 +8,8 @@ import { finding, isInTeam, otherMembers } from './finding.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 
-/** Returns at least one finding, most severe first. */
-export function diagnose(facts: DoctorFacts): readonly Finding[] {
+/** Returns at least one finding, most severe first. @param known Findings that do not follow from the facts. */
+export function diagnose(facts: DoctorFacts, known: readonly Finding[] = []): readonly Finding[] {
   const found = [
     ...teamFindings(facts),
     ...quarantineFindings(facts),
@@ -17,6 +17,7 @@ export function diagnose(facts: DoctorFacts): readonly Finding[] {
     ...levelFindings(facts),
     ...networkFindings(facts),
     ...syncFindings(facts),
+    ...known,
   ];
   // During discovery it is too early to report that all is well.
   const isWell = found.every(({ id, severity }) => isFine(severity) && id !== 'looking');

@@ -3,8 +3,10 @@ import { networkInterfaces } from 'node:os';
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../contract/doctor-facts.ts';
 import { reportOf, type DoctorReport } from '../contract/doctor-report.ts';
+import { t } from '../shared/messages/backups.ts';
+import { finding } from './finding.ts';
 import { freeBytesOf } from './folder.ts';
-import { levelFrom, type StatusSource } from './status.ts';
+import { backupWarning, levelFrom, type StatusSource } from './status.ts';
 
 export interface ReportSource extends StatusSource {
   /** `null` without a team, and after this device was removed. */
@@ -17,7 +19,14 @@ const INTERFACES_MAX = 64;
 
 export async function memberReport(source: ReportSource): Promise<DoctorReport> {
   const facts = await memberFacts(source);
-  return reportOf(diagnose(facts), facts, new Date().toISOString());
+  const backups = backupWarning(source).map((seen) =>
+    finding('backups', 'warning', 'disk', {
+      title: t.phrase('finding'),
+      seen: [seen],
+      todo: [t.phrase('findingTodo')],
+    }),
+  );
+  return reportOf(diagnose(facts, backups), facts, new Date().toISOString());
 }
 
 async function memberFacts(source: ReportSource): Promise<DoctorFacts> {

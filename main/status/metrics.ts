@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { StoreCounts, TraceEvent } from '../../p2p/index.ts';
 import { isActive, totalHintBytes } from '../../p2p/index.ts';
+import type { BackupSummary } from '../contract/index.ts';
 import { conflictsShown } from '../records/conflicts-shown.ts';
 import type { Engine } from '../engine/engine.ts';
 
@@ -13,6 +14,7 @@ import type { Engine } from '../engine/engine.ts';
 export interface MetricsSource {
   counts(): StoreCounts;
   engine(): Engine | undefined;
+  backup(): BackupSummary | undefined;
 }
 
 export interface Metrics {
@@ -126,6 +128,13 @@ function gauges(registers: Registry[], source: MetricsSource): void {
   gauge('keys', 'Live keys on this device.', () => source.counts().keys);
   gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>
     conflictsShown(source.counts(), source.engine()),
+  );
+  gauge('backup_last_success_timestamp_seconds', 'When the last verified backup began; 0 if there is none.', () => {
+    const at = source.backup()?.at ?? null;
+    return at === null ? 0 : Date.parse(at) / 1_000;
+  });
+  gauge('backup_problem', '1 if the last backup failed, or backups are old or incomplete.', () =>
+    Number(source.backup()?.problem !== undefined),
   );
   gauge('corrupt_records', 'Records whose checksum failed since the start.', () => source.counts().corrupt);
   gauge(

@@ -11,8 +11,10 @@ import { english, type Text } from '../shared/phrases.ts';
 import { closingOf } from './closing.ts';
 import type {
   AccessInfo,
+  BackupSummary,
   Closing,
   MembershipInfo,
+  Phrase,
   ScrubInfo,
   SetAsideStore,
   Status,
@@ -24,6 +26,7 @@ import { t } from '../shared/messages/errors.ts';
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
   readonly session: { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
   readonly editing: { list(): readonly WorkingCopy[] };
+  readonly backups: { summary(): BackupSummary | undefined; warning(): { readonly text: Phrase } | undefined };
   readonly setAside: { readonly all: readonly SetAsideStore[] };
   /** The multiaddrs that peers can dial; empty without a team. */
   listen(): readonly string[];
@@ -43,7 +46,7 @@ export function statusFrom(source: StatusSource): Status {
   const repair = engine?.antiEntropy();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
-  const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom)];
+  const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom), ...backupWarning(source)];
   return {
     memberId: source.memberId,
     name: source.name,
@@ -76,6 +79,7 @@ export function statusFrom(source: StatusSource): Status {
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
     closing: closingFrom(source),
+    ...backupFrom(source),
     warnings: warnings.map(english),
     warningPhrases: warnings,
     ...setAsideFrom(source),
@@ -89,6 +93,16 @@ function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly
 
 export function levelFrom(source: StatusSource): Pick<Status, 'level'> {
   return isActive(source.engine()?.standing().status) ? { level: source.session.level.info() } : {};
+}
+
+export function backupWarning({ backups }: StatusSource): readonly Phrase[] {
+  const warning = backups.warning();
+  return warning === undefined ? [] : [warning.text];
+}
+
+function backupFrom({ backups }: StatusSource): Pick<Status, 'backup'> {
+  const backup = backups.summary();
+  return backup === undefined ? {} : { backup };
 }
 
 function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAside'> {

@@ -232,6 +232,16 @@ test('DM-161 responses fit the document: records, columns and spreadsheets', TIM
   await send(`POST ${STOCK}/restore?at=2020-01-01&dryRun=true`);
 });
 
+test('DM-161 responses fit the document: daily backups', TIMEOUT, async () => {
+  await send('GET /v1/backups');
+  await send('PUT /v1/backups', { body: { dir, keep: 2 } });
+  const { last } = await json('POST /v1/backups/run');
+  await send('GET /v1/backups/list');
+  await send('GET /v1/status');
+  await send('POST /v1/backups/restore', { body: { file: last.file, dryRun: true } });
+  await send('DELETE /v1/backups');
+});
+
 test('DM-161 responses fit the document: search, links and moves', TIMEOUT, async () => {
   const note = { body: 'See [[Plan]] and [[Nothing]] #harvest', headers: { 'content-type': 'text/markdown' } };
   await send(`PUT ${NOTES}/keys/Index.md?w=all`, note);

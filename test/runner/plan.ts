@@ -45,6 +45,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
+      'test/unit/main/backup/daily/daily-backups.test.ts',
       'test/unit/main/cli/cli.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/member/own-records.test.ts',

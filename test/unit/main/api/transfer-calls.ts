@@ -17,6 +17,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
     engine,
     transfers: new WindowTransfers(),
     setAside: {} as never,
+    backups: {} as never,
     session: {
       files: { scarce: undefined },
       level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },

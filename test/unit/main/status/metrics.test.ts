@@ -17,7 +17,7 @@ const EMPTY_STORE: StoreCounts = {
 
 test('the first metrics count processor time from the start', async () => {
   const used = process.cpuUsage();
-  const metrics = createMetrics({ counts: () => EMPTY_STORE, engine: () => undefined });
+  const metrics = createMetrics({ counts: () => EMPTY_STORE, engine: () => undefined, backup: () => undefined });
   const text = await metrics.text();
   const value = (name: string): number =>
     Number(
