@@ -106,6 +106,7 @@ export type ImportApp = 'files' | 'notion' | 'evernote' | 'joplin' | 'keep' | 'w
  * - `encrypted`: needs the other app's password.
  * - `missing`: named by a note, but absent from the export.
  * - `damaged`: cannot be read.
+ * - `truncated`: the file ends too early. The notes before that point are imported.
  * - `unsupported`: has no counterpart in Ringleaf.
  * - `link`: a symbolic link.
  * - `name`: the path is unsafe or too long for a key.
@@ -117,6 +118,7 @@ export type LeftOutReason =
   | 'encrypted'
   | 'missing'
   | 'damaged'
+  | 'truncated'
   | 'unsupported'
   | 'link'
   | 'name'

@@ -1,15 +1,19 @@
 /** Chooses the reader for a source. */
 import type { Reader, Source } from '../reader.ts';
+import { evernoteReader } from './evernote/reader.ts';
 import { filesReader } from './files.ts';
 import { joplinReader } from './joplin/reader.ts';
 import { keepReader } from './keep.ts';
 import { notionReader } from './notion/reader.ts';
+import { wordReader } from './word/reader.ts';
 
 /** The first reader that recognizes a source reads it. */
 const READERS: readonly Reader[] = [
   joplinReader,
   notionReader,
   keepReader,
+  evernoteReader,
+  wordReader,
   // Plain files come last.
   filesReader,
 ];

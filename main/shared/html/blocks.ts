@@ -27,7 +27,7 @@ export function blocks(children: readonly HtmlChild[], apart = '\n\n'): string {
   return found.join(apart);
 }
 
-function isBlock({ name, children }: HtmlNode): boolean {
+export function isBlock({ name, children }: HtmlNode): boolean {
   return (
     BLOCKS.has(name) || name === 'word-item' || children.some((child) => typeof child !== 'string' && isBlock(child))
   );
@@ -49,7 +49,7 @@ function block(node: HtmlNode): string {
     case 'blockquote':
       return blocks(children).replaceAll(/^/gm, '> ').replaceAll(/^> $/gm, '>');
     case 'pre':
-      return code(plain(children).replace(/\n$/, ''));
+      return code(plain(children).replace(/\n$/, ''), node.attributes['fence-language']);
     case 'hr':
       return '---';
     case 'table':
@@ -100,7 +100,7 @@ function list({ name, attributes, children }: HtmlNode): string {
   return items.join('\n');
 }
 
-function code(text: string): string {
+function code(text: string, language = ''): string {
   const fence = '`'.repeat(Math.max(3, longestBackticks(text) + 1));
-  return `${fence}\n${text}\n${fence}`;
+  return `${fence}${/^[\w+#-]+$/.test(language) ? language : ''}\n${text}\n${fence}`;
 }

@@ -117,6 +117,15 @@ function isDrawnBox(name: string, parent: HtmlNode | undefined): boolean {
   return name === 'img' && parent?.name === 'li' && TICKED in parent.attributes;
 }
 
+export function element(name: string, children: readonly HtmlChild[], attributes: HtmlAttributes = {}): HtmlNode {
+  return { name, attributes, children: [...children] };
+}
+
+/** An inline element that is written as this Markdown. */
+export function written(markdown: string): HtmlNode {
+  return { name: 'span', attributes: {}, children: [], markdown };
+}
+
 /** The text without formatting. */
 export function plain(children: readonly HtmlChild[]): string {
   return children

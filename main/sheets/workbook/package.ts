@@ -1,5 +1,6 @@
 /**
- * The container of a workbook: a zip archive of XML parts. In XLSX, relationships connect them (ECMA-376, part 2).
+ * The container of an office file: a zip archive of XML parts. In XLSX and DOCX, relationships connect them
+ * (ECMA-376, part 2).
  * Parts are inflated and parsed as streams, so none is ever whole in memory.
  */
 import { posix } from 'node:path';
@@ -95,14 +96,15 @@ export class Package {
   /** @throws ApiError `BAD_REQUEST` if the part is missing or damaged, `VALUE_TOO_LARGE` if it inflates beyond the limits. */
   async parse(part: string, visitor: XmlVisitor): Promise<void> {
     const xml = new XmlStream(part, visitor);
-    for await (const chunk of this.#inflate(part)) {
+    for await (const chunk of this.inflate(part)) {
       xml.write(chunk);
       if (visitor.isDone?.() === true) return;
     }
     xml.end();
   }
 
-  async *#inflate(part: string): AsyncGenerator<Buffer, void> {
+  /** Streams the bytes of a part. It throws as `parse` does. */
+  async *inflate(part: string): AsyncGenerator<Buffer, void> {
     const entry = this.#entries.get(normalized(part));
     if (entry === undefined) throw damaged(t.phrase('causePartMissing', { part }));
     if (entry.isEncrypted()) throw new ApiError('BAD_REQUEST', t.phrase('protected'));

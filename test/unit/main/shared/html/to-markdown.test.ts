@@ -137,6 +137,7 @@ test('NT-9 special characters are escaped, and unsafe content is dropped', () =>
     ),
     '**a**b![c](https://example.org/x.png)',
   );
+  assert.equal(htmlToMarkdown('Go!<a href="https://example.org/">on</a>'), 'Go\\![on](https://example.org/)');
   assert.equal(typeof htmlToMarkdown('<b>'.repeat(50_000) + 'deep'), 'string');
 });
 
