@@ -7,6 +7,7 @@ import { COUNT_CALLS } from '../counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../editing/calls.ts';
 import type { Call } from '../engine/call.ts';
+import { EXPORT_CALLS, type ExportsHost } from '../exports/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../files/local/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
@@ -27,6 +28,7 @@ export type CallHost = BackupHost &
   ColumnsHost &
   DeviceHost &
   EditingHost &
+  ExportsHost &
   FilesHost &
   LinksHost &
   LocalHost &
@@ -55,6 +57,7 @@ const DECLARED = {
   ...LINK_CALLS,
   ...BACKUP_CALLS,
   ...DAILY_BACKUP_CALLS,
+  ...EXPORT_CALLS,
   ...SHEET_CALLS,
   ...IMPORT_CALLS,
   ...TEAM_CALLS,

@@ -28,6 +28,8 @@ export interface BackupHost extends EngineHost {
   };
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
   exportSheet(engine: Engine, options: SheetSelection): Export;
+  /** Likewise for `exports/`. */
+  exportZip(engine: Engine, options: { readonly bucket: string | undefined; readonly reachable: boolean }): Export;
 }
 
 interface SheetSelection {
@@ -50,13 +52,14 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
   startExport: {
     params: v.strictObject({
       bucket: optional(bucket),
-      format: optional(v.picklist(['csv', 'xlsx'])),
+      format: optional(v.picklist(['csv', 'xlsx', 'zip'])),
       keys: optional(v.array(key)),
       reachable: flag,
     }),
     handle(host, { bucket, format, keys, reachable = false }) {
       const { exports } = host.transfers;
       if (format === undefined) return exports.add(new ExportTransfer(engineOf(host), bucket, reachable));
+      if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, reachable }));
       if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: a spreadsheet has the records of one');
       return exports.add(host.exportSheet(engineOf(host), { bucket, format, keys }));
     },

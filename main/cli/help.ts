@@ -185,10 +185,13 @@ A passphrase is read from the terminal, or from RINGLEAF_BACKUP_PASSPHRASE.`,
   },
   export: {
     words: '[BUCKET]',
-    does: 'print a backup, or a bucket as a table',
-    options: ['bucket', 'format', 'file', 'reachable', 'from'],
+    does: 'write a backup, plain files or a table',
+    options: ['bucket', 'format', 'file', 'dir', 'reachable', 'from'],
     more: `A backup is JSON Lines. With --file it is written whole or not at all:
   ringleaf export tools --format xlsx --file tools.xlsx
+Plain files open in other programs, such as Obsidian. Without BUCKET, each bucket becomes a folder:
+  ringleaf export notes --format files --dir vault
+  ringleaf export --format zip --file team.zip
 With --from, no member and no key is needed, as where a passphrase is forgotten or a store was set aside:
   ringleaf export --from DATA-FOLDER/store.removed-1 --file found.jsonl`,
   },
@@ -216,7 +219,8 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   sheet: ['NAME', 'the sheet of the workbook; --dry-run lists them'],
   'header-row': ['N', 'the row with the headings, or 0 for none'],
   at: ['TIME', 'as it was then'],
-  format: ['csv|xlsx', 'a table instead of a backup'],
+  format: ['FORMAT', 'instead of a backup: files, zip, or a table as csv or xlsx'],
+  dir: ['DIR', 'a new or empty folder for the files'],
   from: ['FOLDER', 'a backup of a data folder, or of a store in one, on which no member runs'],
   context: ['C', 'replace exactly what was read with this context'],
   'write-id': ['ID', 'tries a write again that failed with exit code 4: the same ID makes it one write'],
@@ -243,7 +247,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   'bring-back': ['', 'also write back what was changed or deleted since the backup'],
   amounts: ['', 'read a new column of amounts such as 1.249,50 € as money, not as text'],
   respelled: ['', 'a row called 7 is about the record 007, as spreadsheets write such names'],
-  reachable: ['', 'a backup of what can be read now, also while few devices are there'],
+  reachable: ['', 'export what can be read now, also while few devices are there'],
   deleted: ['', 'deleted keys too'],
   folder: ['', 'the keys are prefixes'],
   yes: ['', 'do not ask for confirmation'],

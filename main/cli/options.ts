@@ -25,6 +25,7 @@ export const OPTIONS = {
   key: { type: 'string' },
   sheet: { type: 'string' },
   'header-row': { type: 'string' },
+  dir: { type: 'string' },
   format: { type: 'string' },
   from: { type: 'string' },
   at: { type: 'string' },

@@ -10,6 +10,7 @@ import { isDailyBackup, restoreRequest } from './backup-commands.ts';
 import { backupOf } from './backup-of.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
+import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
 import type { Invocation } from './invocation.ts';
 import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
@@ -31,20 +32,18 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
     return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
   const bucket = call.either(call.words[0], call.option('bucket'));
   const format = call.option('format');
-  if (format !== undefined && bucket === undefined)
-    throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
-  if (format !== undefined && call.isReachable)
-    throw new CliError(1, '--reachable is for backups: a table has the records that a majority knows');
-  const answer = await call.client.stream(
-    format === undefined || bucket === undefined
-      ? { path: at('export'), query: { bucket, reachable: call.isReachable ? 'true' : undefined } }
-      : { path: at('buckets', bucket, 'export'), query: { format } },
-  );
+  if (format === 'files') return exportFolder(call, bucket);
   const file = call.option('file') ?? '-';
+  if (format === 'zip' && file === '-' && process.stdout.isTTY) throw new CliError(1, 'a zip goes into --file F');
+  const answer = await call.client.stream(exportRequest(call, bucket, format));
+  const advice = format === 'zip' && !call.isReachable ? `. If devices are offline, ${USE_REACHABLE}` : '';
   const brokeOff = (error: unknown): never => {
     throw error instanceof CliError
       ? error
-      : new CliError(4, `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}`);
+      : new CliError(
+          4,
+          `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}${advice}`,
+        );
   };
   const isRewritten = process.platform === 'win32' && format === undefined;
   let bytes = 0;
@@ -67,6 +66,17 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
+/** @throws CliError if the options do not go together. */
+function exportRequest(call: Invocation, bucket: string | undefined, format: string | undefined): MemberRequest {
+  if (call.option('dir') !== undefined) throw new CliError(1, '--dir goes with --format files');
+  if (format === undefined || format === 'zip')
+    return { path: at('export'), query: { bucket, format, reachable: call.isReachable ? 'true' : undefined } };
+  if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
+  if (call.isReachable)
+    throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
+  return { path: at('buckets', bucket, 'export'), query: { format } };
+}
+
 /** Warns if the export is probably not what the user intended. */
 async function warnOfOther(
   call: Invocation,
@@ -84,6 +94,8 @@ async function warnOfOther(
 ): Promise<void> {
   if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX))
     await warnOfNoBucket(call, bucket);
+  if (format === undefined && /\.zip$/i.test(file))
+    call.warn(`${file} is a backup and no zip: --format zip writes plain files`);
   if (format === undefined && SHEET_NAME.test(file))
     call.warn(
       `${file} is a backup, which no spreadsheet reads: "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}" writes a table`,
@@ -101,6 +113,7 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
   const withoutContents = Number(answer.trailers['x-without-contents'] ?? 0);
   if (withoutContents > 0)
     call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
+  warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
   if (leftOut) call.warn(`${leftOut} keys are no records, and not in the table`);
   if (inConflict) call.warn(`${inConflict} records have several versions, and the newest is in the table`);

@@ -4,12 +4,13 @@ import type { ApiErrorBody } from './error-code.ts';
 export interface BackupCalls {
   /**
    * Starts an export of one bucket or of all. It expires after a minute without calls.
-   * - `format` exports the bucket's records as a spreadsheet; `keys` selects and orders them.
-   * - `reachable` backs up whatever can be read now, however few devices are online.
+   * - `format`: `zip` exports plain files. The others export the bucket's records as a spreadsheet, which `keys`
+   *   selects and orders.
+   * - `reachable` exports whatever can be read now, however few devices are online.
    */
   startExport: (params: {
     readonly bucket?: string;
-    readonly format?: 'csv' | 'xlsx';
+    readonly format?: 'csv' | 'xlsx' | 'zip';
     readonly keys?: readonly string[];
     readonly reachable?: boolean;
   }) => { readonly transferId: string };
@@ -65,10 +66,14 @@ export interface ImportReport {
 export interface ExportPart {
   /** The next chunk of the file. It may end in the middle of a line. */
   readonly text: string;
-  /** `text` is base64, as for a workbook. */
+  /** `text` is base64, as for a workbook or a zip. */
   readonly isBase64?: true;
-  /** Keys exported so far, including deleted ones. */
+  /** Keys exported so far. A backup includes deleted ones. */
   readonly keys: number;
+  /** For a zip: all keys. 0 until they are listed. */
+  readonly total?: number;
+  /** For a zip: the number of files that were left out. */
+  readonly missing?: number;
   readonly isDone: boolean;
   /** Too few devices are online to be sure that the export is current. */
   readonly maybeStale?: true;

@@ -98,7 +98,7 @@ export interface LeftOutFile {
 }
 
 /** The origin of the files. `files` is any folder or archive, such as an Obsidian vault. */
-export type ImportApp = 'files' | 'notion' | 'evernote' | 'joplin' | 'keep' | 'word';
+export type ImportApp = 'files' | 'ringleaf' | 'notion' | 'evernote' | 'joplin' | 'keep' | 'word';
 
 /**
  * - `system`: a file of the operating system or an app's settings, such as `.DS_Store`.

@@ -8,6 +8,7 @@ import type { DailyBackupCalls } from './daily-backups.ts';
 import type { DeviceCalls } from './device.ts';
 import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
+import type { FolderExportCalls } from './exports.ts';
 import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { IdCalls } from './ids.ts';
@@ -33,6 +34,7 @@ export type * from './daily-backups.ts';
 export type * from './device.ts';
 export type * from './editing.ts';
 export type * from './error-code.ts';
+export type * from './exports.ts';
 export type * from './files.ts';
 export type * from './history.ts';
 export type * from './http.ts';
@@ -72,6 +74,7 @@ export type Calls = RecordCalls &
   LinkCalls &
   BackupCalls &
   DailyBackupCalls &
+  FolderExportCalls &
   SheetCalls &
   FileImportCalls &
   TeamCalls &

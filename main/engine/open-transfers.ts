@@ -1,5 +1,6 @@
 /** Tracks the exports and imports that windows are running. */
 import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -8,6 +9,8 @@ import { t } from '../shared/messages/errors.ts';
 export const IDLE_TIMEOUT_MS = 60_000;
 /** Limits concurrent transfers, as the HTTP API does, because each import may buffer a 136 MiB line. */
 export const WINDOW_TRANSFERS_MAX = 4;
+/** The longest wait before a part reports progress. */
+export const PART_MS = 500;
 const ID_BYTES = 16;
 
 export interface Transfer {
@@ -99,4 +102,15 @@ class OpenTransfers<T extends Transfer> {
 
 function gone(): ApiError {
   return new ApiError('NOT_FOUND', t.phrase('transferEnded'));
+}
+
+/** Waits for `work`, but at most `PART_MS`. Rejects if `work` rejects in that time. */
+export async function withinPart(work: Promise<unknown> | undefined): Promise<void> {
+  if (work === undefined) return;
+  const late = new AbortController();
+  try {
+    await Promise.race([work, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]);
+  } finally {
+    late.abort();
+  }
 }

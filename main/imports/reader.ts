@@ -1,5 +1,5 @@
 /** The interface between an import and the readers of its formats. Readers run in a worker and never see the store. */
-import type { ColumnSpec, ImportApp, LeftOutReason } from '../contract/index.ts';
+import type { ColumnSpec, ImportApp, LeftOutReason, SavedView } from '../contract/index.ts';
 
 export interface SourceFile {
   /** Relative, in NFC, with `/` between segments, and without `.` or `..`. */
@@ -43,6 +43,8 @@ export interface ValueItem {
   readonly contentType: string;
   /** A string is stored as UTF-8. */
   readonly content: string | Uint8Array | SourceFile | Spooled;
+  /** A further version of the key of an earlier item. It is written beside that one, unless the key has it already. */
+  readonly isSibling?: true;
 }
 
 /** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */
@@ -50,6 +52,8 @@ export interface TableItem {
   readonly kind: 'table';
   readonly bucket: string;
   readonly columns: readonly ColumnSpec[];
+  /** Views that the bucket has already are kept too. */
+  readonly views?: readonly SavedView[];
 }
 
 export interface LeftOutItem {

@@ -19,6 +19,8 @@ import type {
 import { memberWords } from '../formats/member-words.ts';
 import { Editing } from '../editing/editing.ts';
 import { WindowTransfers } from '../engine/open-transfers.ts';
+import { FolderExports } from '../exports/folder-exports.ts';
+import { ZipTransfer } from '../exports/zip-transfer.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { FileLinks } from '../files/file-links.ts';
 import type { Manifest } from '../formats/manifest.ts';
@@ -82,6 +84,9 @@ class LocalBackend implements MemberBackend {
   readonly manifests = new Map<string, Manifest>();
   readonly transfers = new WindowTransfers();
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
+  readonly exportZip: Backend['exportZip'] = (engine, selection) =>
+    new ZipTransfer({ engine, files: this.session.files }, selection);
+  readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
   readonly #init: BackendInit;
   readonly #doorHandlers = new Set<() => void>();
   readonly #newcomer: PairingGuest;
@@ -300,6 +305,7 @@ class LocalBackend implements MemberBackend {
   async stop(): Promise<void> {
     this.#newcomer.stop();
     await this.backups.stop();
+    await this.folderExports.stopAll();
     await this.editing.stop();
     await this.#stay.stop();
   }

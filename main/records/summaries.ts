@@ -77,7 +77,7 @@ function parsed(text: string): unknown {
 
 type Part = string | Phrase;
 
-interface Item {
+export interface ChecklistItem {
   readonly text: string;
   readonly done: boolean;
 }
@@ -86,9 +86,9 @@ interface Item {
  * Returns the items of a checklist, written as `{"items": [{"text", "done"}]}` or as the bare array; otherwise
  * `undefined`.
  */
-function itemsIn(value: object): readonly Item[] | undefined {
+export function itemsIn(value: object): readonly ChecklistItem[] | undefined {
   const list: unknown = Array.isArray(value) ? value : (value as { readonly items?: unknown }).items;
-  const isItem = (one: unknown): one is Item =>
+  const isItem = (one: unknown): one is ChecklistItem =>
     typeof one === 'object' &&
     one !== null &&
     'text' in one &&
@@ -98,7 +98,7 @@ function itemsIn(value: object): readonly Item[] | undefined {
   return Array.isArray(list) && list.every(isItem) ? list : undefined;
 }
 
-function checklistParts(items: readonly Item[]): readonly Part[] {
+function checklistParts(items: readonly ChecklistItem[]): readonly Part[] {
   if (items.length === 0) return [];
   const left = items.filter(({ done, text }) => !done && text.trim() !== '');
   if (left.length === 0) return [t.phrase('allDone', { count: items.length })];

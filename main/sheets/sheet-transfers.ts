@@ -1,5 +1,4 @@
 /** Spreadsheet imports and exports for the window, transferred in parts that report progress. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import { cellToText } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
@@ -13,12 +12,10 @@ import type {
   SheetSource,
 } from '../contract/index.ts';
 import { beginBucket } from '../records/everywhere.ts';
-import type { Transfer } from '../engine/open-transfers.ts';
+import { PART_MS, withinPart, type Transfer } from '../engine/open-transfers.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/sheets.ts';
 
-/** The longest wait before a part reports progress. */
-const PART_MS = 500;
 const PART_BYTES = 768 * 1024;
 /** The number of example values per column. */
 const EXAMPLES_MAX = 3;
@@ -202,16 +199,5 @@ export class SheetExport implements Transfer {
     if (table.away !== undefined || table.isMaybeStale === true)
       this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
     this.#chunks = writeTable(await withoutKeys(table.rows), format);
-  }
-}
-
-/** Waits for `work`, but at most `PART_MS`. Rejects if `work` rejects in that time. */
-async function withinPart(work: Promise<unknown> | undefined): Promise<void> {
-  if (work === undefined) return;
-  const late = new AbortController();
-  try {
-    await Promise.race([work, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]);
-  } finally {
-    late.abort();
   }
 }

@@ -222,7 +222,11 @@ test('DM-161 responses fit the document: records, columns and spreadsheets', TIM
   const table = { body: 'name,price,colour\nAxe,much,red\n,3,blue\n', headers: { 'content-type': 'text/csv' } };
   const { warned, failed } = await json(`POST ${STOCK}/import?key=name`, table);
   assert.ok(warned > 0 && failed > 0);
-  for (const format of ['csv', 'xlsx']) await send(`GET ${STOCK}/export?format=${format}`);
+  for (const format of ['csv', 'xlsx', 'zip']) await send(`GET ${STOCK}/export?format=${format}`);
+  const exported = await json('POST /v1/exports', { body: { bucket: 'stock', dir: join(dir, 'exported') } });
+  await send(`GET /v1/exports/${exported.id}`);
+  await send(`POST /v1/exports/${exported.id}/stop`);
+  await send('GET /v1/exports');
   const { text } = await send('GET /v1/export?bucket=stock');
   await send('POST /v1/import?dryRun=true', {
     body: `${text}{}\n`,

@@ -48,6 +48,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/backup/daily/daily-backups.test.ts',
       'test/unit/main/cli/cli.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
+      'test/unit/main/exports/zip.test.ts',
       'test/unit/main/member/own-records.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
@@ -73,6 +74,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     files: [
       'test/cluster/copies.test.ts',
       'test/cluster/departures.test.ts',
+      'test/cluster/exports.test.ts',
       'test/cluster/file-text.test.ts',
       'test/cluster/local-copies.test.ts',
       'test/cluster/old-backup.test.ts',
@@ -128,6 +130,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     files: [
       'test/e2e/column-editing.test.ts',
       'test/e2e/column-forms.test.ts',
+      'test/e2e/exports.test.ts',
       'test/e2e/cells.test.ts',
       'test/e2e/doctor.test.ts',
       'test/e2e/editing.test.ts',

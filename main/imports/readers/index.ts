@@ -6,9 +6,11 @@ import { joplinReader } from './joplin/reader.ts';
 import { keepReader } from './keep.ts';
 import { notionReader } from './notion/reader.ts';
 import { wordReader } from './word/reader.ts';
+import { ringleafReader } from './ringleaf.ts';
 
 /** The first reader that recognizes a source reads it. */
 const READERS: readonly Reader[] = [
+  ringleafReader,
   joplinReader,
   notionReader,
   keepReader,

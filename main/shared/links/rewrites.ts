@@ -62,7 +62,8 @@ function relinkedNote(text: string, rewriteOf: Finder): string {
   return result + text.slice(at);
 }
 
-function spliceOf(text: string, link: PlacedLink, rewrite: Rewrite): Place & { readonly insert: string } {
+/** The edit of the text that applies a rewrite to one link. */
+export function spliceOf(text: string, link: PlacedLink, rewrite: Rewrite): Place & { readonly insert: string } {
   const { from, to, whole, embed } = link;
   const written = text.slice(from, to);
   if (whole !== undefined && rewrite.label !== undefined) {

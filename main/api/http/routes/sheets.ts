@@ -8,6 +8,7 @@ import { toBucket } from '../../../formats/names.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
+import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
 /** Loaded on first use to keep startup fast. */
 const sheets = () => import('../../../sheets/index.ts');
@@ -20,7 +21,7 @@ const IMPORT_QUERY = {
   respelled: 'boolean',
   amounts: 'boolean',
 } as const;
-const EXPORT_QUERY = { format: 'text' } as const;
+const EXPORT_QUERY = { format: 'text', reachable: 'boolean' } as const;
 const SPREADSHEET: Content = {
   'text/csv': 'text',
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
@@ -77,21 +78,29 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       operation: {
         id: 'exportSheet',
         tag: 'sheets',
-        summary: 'Export the records of a bucket as a spreadsheet',
+        summary: 'Export a bucket as a spreadsheet, or as a zip of plain files',
         query: EXPORT_QUERY,
-        parameters: { format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx'] } },
+        parameters: {
+          format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx', 'zip'] },
+          reachable: {
+            description: `For a zip: exports what can be read now. The trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
+          },
+        },
         responses: {
           200: {
-            description: 'One row for each record.',
-            content: SPREADSHEET,
+            description: 'One row for each record, or one file for each value.',
+            content: { ...SPREADSHEET, [ZIP_TYPE]: 'bytes' },
             headers: ['X-Left-Out', 'X-In-Conflict', ...STALE_HEADERS],
           },
         },
         errors: ['VALUE_TOO_LARGE'],
       },
-      async handle({ query, response }, { bucket = '' }) {
-        const { format = 'csv' } = pick(query, EXPORT_QUERY);
-        if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv or xlsx');
+      async handle(exchange, { bucket = '' }) {
+        const { query, response } = exchange;
+        const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
+        if (format === 'zip')
+          return sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: reachable === true });
+        if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, away } = await exportTable(dispatch.engine(), toBucket(bucket));
         const chunks = writeTable(rows, format);

@@ -11,6 +11,7 @@ import type { Route } from '../router.ts';
 import { exportLines } from '../../../backup/transfer-export.ts';
 import { importLines } from '../../../backup/transfer-import.ts';
 import type { Watchers } from '../watch.ts';
+import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
 /** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
 const TRANSFERS_MAX = 4;
@@ -18,7 +19,7 @@ const TRANSFERS_MAX = 4;
 const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
-const EXPORT_QUERY = { bucket: 'text', reachable: 'boolean' } as const;
+const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as const;
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
@@ -65,20 +66,30 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
       operation: {
         id: 'exportBackup',
         tag: 'backup',
-        summary: 'Export one bucket or all as a backup',
+        summary: 'Export one bucket or all as a backup, or as a zip of plain files',
         query: EXPORT_QUERY,
         parameters: {
+          format: { description: 'Default: `jsonl`, a backup.', enum: ['jsonl', 'zip'] },
           reachable: {
-            description: `Exports whatever the reachable devices have. The trailer \`${WITHOUT_CONTENTS}\` counts the files whose contents are missing.`,
+            description: `Exports whatever the reachable devices have. The trailer \`${WITHOUT_CONTENTS}\` counts the files whose contents are missing; for a zip, \`${MISSING_TRAILER}\` does.`,
           },
         },
-        responses: { 200: { description: 'JSON Lines.', content: BACKUP, headers: STALE_HEADERS } },
+        responses: {
+          200: {
+            description: 'JSON Lines, or a zip.',
+            content: { ...BACKUP, [ZIP_TYPE]: 'bytes' },
+            headers: STALE_HEADERS,
+          },
+        },
       },
-      handle: ({ request, method, query, response }) =>
+      handle: (exchange) =>
         inTurn(async () => {
-          const { bucket, reachable } = pick(query, EXPORT_QUERY);
+          const { request, method, query, response } = exchange;
+          const { bucket, format, reachable } = pick(query, EXPORT_QUERY);
+          const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
           const isReachable = reachable === true;
-          const lines = exportLines(dispatch.engine(), typeof bucket === 'string' ? toBucket(bucket) : undefined, {
+          if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
+          const lines = exportLines(dispatch.engine(), only, {
             isReachable,
             onStale: (missed) => markStale(response, missed),
           });

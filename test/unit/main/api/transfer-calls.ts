@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type * as v from 'valibot';
 import { CALLS } from '../../../../main/api/calls.ts';
 import type { BackupHost } from '../../../../main/backup/calls.ts';
@@ -23,6 +24,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
       level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },
     },
     exportSheet: (...args) => new SheetExport(...args),
+    exportZip: () => assert.fail('A zip needs the member’s files.'),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [
     name,

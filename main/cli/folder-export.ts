@@ -1,0 +1,50 @@
+/** `ringleaf export --format files`: the member writes the files, and the command follows its progress. */
+import { resolve } from 'node:path';
+import type { FolderExport } from '../contract/index.ts';
+import { warnOfAbsent } from './absent.ts';
+import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { at } from './member-client.ts';
+import { warnOfNoBucket } from './no-bucket.ts';
+
+export const USE_REACHABLE = '--reachable exports what can be read now, and lists the rest';
+
+export async function exportFolder(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
+  const dir = call.option('dir');
+  if (dir === undefined || dir === '' || call.option('file') !== undefined)
+    throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
+  const body = JSON.stringify({ bucket, dir: resolve(dir), reachable: call.isReachable });
+  const headers = { 'content-type': 'application/json' };
+  let run = (await call.client.json({ method: 'POST', path: at('exports'), headers, body })) as FolderExport;
+  const { id } = run;
+  const stop = (): void =>
+    void call.client.json({ method: 'POST', path: at('exports', id, 'stop') }).catch(() => undefined);
+  process.once('SIGINT', stop);
+  try {
+    while (run.state === 'running') run = (await call.client.json({ path: at('exports', id) })) as FolderExport;
+  } finally {
+    process.off('SIGINT', stop);
+  }
+  const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
+  if (error !== undefined) {
+    const advice = error.code === 'QUORUM_UNREACHABLE' ? `; ${USE_REACHABLE}` : '';
+    const api = { code: error.code, body: JSON.stringify(error) };
+    throw new CliError(exitCodeOf(error.code), `${error.message} Nothing was exported${advice}`, api);
+  }
+  if (state === 'stopped') throw new CliError(4, 'the export was stopped, and its files were removed');
+  const [ofKeys, ofFiles, ofBytes] = [keys, files, bytes].map((count) => count.toLocaleString('en'));
+  call.out(
+    `${call.json ? JSON.stringify(run) : `exported to ${dir}: ${ofKeys} keys as ${ofFiles} files, ${ofBytes} bytes`}\n`,
+  );
+  if (bucket !== undefined && run.total === 0) await warnOfNoBucket(call, bucket);
+  if (inConflict > 0)
+    call.warn(`${inConflict} keys have several versions: the older ones have "(conflict)" in their names`);
+  if (away !== undefined) await warnOfAbsent(call, 'this export may be old', away);
+  else if (maybeStale === true) call.warn('this export may be old or incomplete: too few devices could be asked');
+  warnOfMissing(call, missing);
+  return 0;
+}
+
+export function warnOfMissing(call: Invocation, missing: number): void {
+  if (missing > 0) call.warn(`${missing} files are not in the export: its "Not exported.txt" lists them`);
+}

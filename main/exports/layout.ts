@@ -1,0 +1,94 @@
+/** Assigns a path to every file of an export. */
+import type { KeyName } from '../contract/index.ts';
+import { pathOfKey, UniquePaths } from '../disk/paths.ts';
+import { createYielder } from '../engine/backoff.ts';
+import { splitExtension } from '../formats/name-type.ts';
+import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
+import { essenceOf } from '../shared/content-type.ts';
+import { catalogueOf, idOf, type Catalogue } from '../shared/links/resolve.ts';
+import type { LinkTargets } from './relink.ts';
+import type { ListedKey } from './source.ts';
+import { Vault } from './vault.ts';
+
+export interface PlacedKey extends ListedKey {
+  readonly path: string;
+}
+
+export interface PlacedBucket {
+  readonly bucket: string;
+  /** The bucket's directory with a trailing slash. Empty in the export of one bucket. */
+  readonly root: string;
+  readonly keys: readonly PlacedKey[];
+}
+
+export class Layout implements LinkTargets {
+  readonly buckets: PlacedBucket[] = [];
+  readonly vault = new Vault();
+  readonly #paths = new UniquePaths();
+  readonly #linked = new Map<string, string>();
+  readonly #verbatim = new Set<string>();
+  #catalogue: Catalogue | undefined;
+
+  static async of(listed: ReadonlyMap<string, readonly ListedKey[]>, isTeam: boolean): Promise<Layout> {
+    const layout = new Layout();
+    const roots = new UniquePaths();
+    for (const [bucket, keys] of listed)
+      await layout.#place(bucket, isTeam ? `${roots.claim(nameOfBucket(bucket))}/` : '', keys);
+    return layout;
+  }
+
+  /** Built on first use, because an export without links needs none. */
+  get catalogue(): Catalogue {
+    this.#catalogue ??= catalogueOf(
+      this.buckets.flatMap(({ bucket, keys }) => keys.map(({ key }) => ({ bucket, key }))),
+    );
+    return this.#catalogue;
+  }
+
+  readonly isVerbatim = (path: string): boolean => this.#verbatim.has(path);
+
+  pathOf(name: KeyName): string | undefined {
+    return this.#linked.get(idOf(name));
+  }
+
+  /** Makes links to the key lead to this file. */
+  link(name: KeyName, path: string): void {
+    this.#linked.set(idOf(name), path);
+  }
+
+  /** Returns `path`, with a number if it is taken. */
+  claim(path: string): string {
+    const claimed = this.#paths.claim(path);
+    this.vault.add(claimed);
+    return claimed;
+  }
+
+  async #place(bucket: string, root: string, listed: readonly ListedKey[]): Promise<void> {
+    const giveWay = createYielder();
+    const keys: PlacedKey[] = [];
+    // Keys that are valid paths go first, so `Plan.md` keeps its name and `Plan` gets the number.
+    for (const isFirst of [true, false])
+      for (const one of listed) {
+        await giveWay();
+        const wanted = linkablePath(one.key, one.contentType);
+        if ((wanted === one.key) !== isFirst) continue;
+        const path = this.claim(root + wanted);
+        keys.push({ ...one, path });
+        this.link({ bucket, key: one.key }, path);
+        if (path === one.key) this.#verbatim.add(path);
+      }
+    this.buckets.push({ bucket, root, keys });
+  }
+}
+
+/** A bucket's name as one segment of a path. */
+export function nameOfBucket(bucket: string): string {
+  return linkablePath(bucket.replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
+}
+
+/** Obsidian cannot link to a file that has a `#` in its path, or no extension. */
+function linkablePath(key: string, contentType: string): string {
+  const type = essenceOf(contentType);
+  const extension = type === 'text/plain' && splitExtension(key)[1] === '' ? '.txt' : '';
+  return pathOfKey(key.replaceAll('#', '♯') + extension, type);
+}

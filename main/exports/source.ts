@@ -1,0 +1,166 @@
+/** Reads what an export needs from the team, and notes which devices were offline. */
+import { buffer } from 'node:stream/consumers';
+import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
+import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
+import { listSchemas, readSchema } from '../columns/schemas.ts';
+import type { ExportReport, KeyName, TableSchema } from '../contract/index.ts';
+import { OfflineDevices } from '../engine/away.ts';
+import { executeWithRetry } from '../engine/backoff.ts';
+import { inBatches } from '../engine/batches.ts';
+import type { Engine } from '../engine/engine.ts';
+import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
+import { UNSIZED_BYTES } from '../engine/groups.ts';
+import { BulkAccess } from '../engine/offline-fallback.ts';
+import { expect } from '../engine/outcomes.ts';
+import type { Files } from '../files/files.ts';
+import { decodeManifest, fileFactsOf, type Manifest } from '../formats/manifest.ts';
+import { withCounts } from '../moves/reads.ts';
+import { hasCode } from '../shared/reads.ts';
+import { isOwnBucket } from './manifest.ts';
+
+export type Content = Uint8Array | AsyncIterable<Uint8Array>;
+
+export interface ListedKey {
+  readonly key: string;
+  readonly contentType: string;
+  /** An estimate of the memory that reading the key takes. */
+  readonly weight: number;
+}
+
+export interface Version {
+  readonly contentType: string;
+  readonly writtenAt: number;
+  /** A large file is a stream. Returns `undefined` if its parts are on offline devices. */
+  open(): Promise<Content | undefined>;
+}
+
+export interface ExportSource {
+  readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
+  buckets(): Promise<readonly string[]>;
+  list(bucket: string): AsyncIterable<ListedKey>;
+  /** The live siblings, newest first. `undefined` if they are on offline devices. */
+  versions(name: KeyName): Promise<readonly Version[] | undefined>;
+  schema(bucket: string): Promise<TableSchema>;
+  /** These records as CSV, or the reason why there is none. */
+  table(bucket: string, keys: readonly string[]): Promise<AsyncIterable<Uint8Array> | 'offline' | 'too-large'>;
+}
+
+export interface Team {
+  readonly engine: Engine;
+  readonly files: Pick<Files, 'read'>;
+}
+
+/** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */
+export class TeamSource implements ExportSource {
+  readonly #team: Team;
+  readonly #batched: Engine;
+  readonly #access: BulkAccess;
+  readonly #isReachable: boolean;
+  readonly #signal: AbortSignal;
+  readonly #away = new OfflineDevices();
+  #isMaybeStale = false;
+
+  constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
+    this.#team = team;
+    this.#batched = inBatches(team.engine);
+    this.#access = new BulkAccess(this.#batched, true);
+    this.#isReachable = isReachable;
+    this.#signal = signal;
+  }
+
+  get gaps(): ExportSource['gaps'] {
+    const { field } = this.#away;
+    return { ...((this.#isMaybeStale || field.away !== undefined) && { maybeStale: true }), ...field };
+  }
+
+  async buckets(): Promise<readonly string[]> {
+    const found = expect(await executeWithRetry(this.#team.engine, { kind: 'buckets' }), 'buckets');
+    if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
+    this.#note(found);
+    // A table may have columns and no records yet.
+    const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
+    return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isOwnBucket(bucket)).sort();
+  }
+
+  async *list(bucket: string): AsyncGenerator<ListedKey, void> {
+    const listed = new Map<string, ListedKey>();
+    const keys = everyKey(this.#team.engine, {
+      bucket,
+      withDeleted: false,
+      acceptsStale: this.#isReachable,
+      requiresAllOwners: false,
+      onAway: (page) => {
+        this.#note(page);
+        listed.clear();
+        for (const { key, contentType, size, live } of page.entries) {
+          const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
+          listed.set(key, { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight });
+        }
+      },
+      read: (key) => Promise.resolve(listed.get(key)),
+    });
+    for await (const { found } of keys) if (found !== undefined) yield found;
+  }
+
+  async versions(name: KeyName): Promise<readonly Version[] | undefined> {
+    const found = await this.#orOffline(() => this.#read(name));
+    // A deletion leaves a tombstone, so a listed key without siblings is on other devices.
+    if (found === undefined || (found.siblings.length === 0 && this.#isReachable)) return undefined;
+    this.#note(found);
+    const { siblings } = await withCounts(this.#batched, name, found);
+    return siblings
+      .toSorted((a, b) => b.writtenAt - a.writtenAt)
+      .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
+        if (value === undefined) return [];
+        const file = decodeManifest(value, contentType);
+        if (file === undefined) return [{ contentType, writtenAt, open: () => Promise.resolve(value) }];
+        return [{ contentType: file.contentType, writtenAt, open: () => this.#orOffline(() => this.#open(file)) }];
+      });
+  }
+
+  schema(bucket: string): Promise<TableSchema> {
+    return readSchema(this.#team.engine, bucket);
+  }
+
+  async table(bucket: string, only: readonly string[]): ReturnType<ExportSource['table']> {
+    const { exportTable, writeTable } = await import('../sheets/index.ts');
+    const options = { only, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
+    try {
+      const table = await this.#orOffline(() => exportTable(this.#team.engine, bucket, options));
+      return table === undefined ? 'offline' : writeTable(table.rows, 'csv');
+    } catch (error) {
+      if (hasCode(error, 'VALUE_TOO_LARGE')) return 'too-large';
+      throw error;
+    }
+  }
+
+  async #read(name: KeyName): Promise<ReadOutcome> {
+    if (this.#isReachable) return this.#access.read(name);
+    return expect(await executeWithRetry(this.#batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+  }
+
+  /** A zip cannot take back a file that breaks off. While a device is offline, the file is therefore read twice. */
+  async #open(file: Manifest): Promise<Content> {
+    const { engine, files } = this.#team;
+    if (file.size <= VALUE_BYTES_MAX) return buffer(files.read(file));
+    const isOneOffline = engine
+      .members()
+      .some(({ record, liveness }) => record.status === 'up' && liveness !== 'alive');
+    if (this.#isReachable && isOneOffline) for await (const _ of files.read(file)) this.#signal.throwIfAborted();
+    return files.read(file);
+  }
+
+  async #orOffline<T>(read: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await read();
+    } catch (error) {
+      if (!this.#isReachable || !hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+      return undefined;
+    }
+  }
+
+  #note(reply: Partial<Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>>): void {
+    this.#isMaybeStale ||= (reply.partial?.length ?? 0) > 0 || reply.isMaybeStale === true;
+    this.#away.note(reply);
+  }
+}
