@@ -1,19 +1,30 @@
+<script lang="ts" module>
+  import { FolderExporting } from './folder-export.svelte.ts';
+
+  /** An export that a closed dialog left running. The next dialog shows it again. */
+  let unwatched: FolderExporting | undefined;
+</script>
+
 <script lang="ts">
-  /** Exports one folder, or all folders, to a file. */
+  /** Exports one folder, or all folders, as a backup, a zip or plain files. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import Progress from '../../ui/Progress.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import { formatSize } from '../../ui/size.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import DiskFolderField from '../../context/DiskFolderField.svelte';
   import { notify } from '../../ui/notices.ts';
   import { FileExport } from './file-export.svelte.ts';
   import { exportGapsText } from '../../client/offline-text.ts';
+  import { exportName } from '../../client/transfer-text.ts';
   import ErrorCard from './ErrorCard.svelte';
+  import FolderExportDialog from './FolderExportDialog.svelte';
   import { bucketIn } from '../../context/screens.ts';
   import { t } from './messages.ts';
 
@@ -22,10 +33,20 @@
   const file = new FileExport({ api: app.client, save: saveFile, now: () => new Date().toISOString() });
   const format = app.overlays.exportFormat;
   const keys = app.overlays.exportKeys;
+  const folder = (format === null ? unwatched : undefined) ?? new FolderExporting(app.client);
   let isWhole = $state(bucket === '');
+  let form = $state<(typeof FORMS)[number]['as']>('jsonl');
+  let dir = $state('');
   // A spreadsheet export starts at once, because the menu already chose its records and format.
   if (format !== null) begin();
+  else if (unwatched === undefined) void folder.resume().then(announce);
+  else unwatched = undefined;
 
+  const FORMS = [
+    { as: 'jsonl', words: 'asBackup', detail: 'asBackupDetail' },
+    { as: 'zip', words: 'asZip', detail: 'asZipDetail' },
+    { as: 'folder', words: 'asFolder', detail: 'asFolderDetail' },
+  ] as const;
   const TITLES = {
     choose: 'exportTitle',
     exporting: 'exporting',
@@ -45,6 +66,9 @@
 
   // An export that outlived the dialog would later open an unexpected save dialog.
   onDestroy(() => file.stop());
+  onDestroy(() => {
+    if (folder.isRunning) unwatched = folder;
+  });
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
 
   /** During an export, this stops it instead of closing the dialog. */
@@ -55,7 +79,27 @@
 
   function begin(event?: SubmitEvent): void {
     event?.preventDefault();
-    void (format === null ? file.run(isWhole ? null : bucket) : saveTable(format));
+    if (format !== null) void saveTable(format);
+    else if (form !== 'folder') void file.run(isWhole ? null : bucket, form);
+    else if (dir.trim() === '') folder.error = t('exportNeedsFolder');
+    else {
+      const subfolder = exportName(isWhole ? null : bucket, new Date().toISOString(), '').slice(0, -1);
+      void folder.start({ ...(!isWhole && { bucket }), dir: dir.trim(), subfolder, reachable: true }).then(announce);
+    }
+  }
+
+  /** Reports the end of an export whose dialog is closed. The dialog opens again if there is more to say. */
+  function announce(): void {
+    const { run } = folder;
+    if (unwatched !== folder || run === null) return;
+    if (run.state === 'done' && run.missing === 0 && run.maybeStale !== true) {
+      unwatched = undefined;
+      notify('success', t('exportedTo', { dir: visible(run.dir) }));
+    } else
+      notify('error', t(run.state === 'done' ? 'exportHasGaps' : 'notExported'), {
+        label: t('exportDetails'),
+        onClick: () => app.overlays.show('export'),
+      });
   }
 
   /** Closes the dialog after a successful export, unless data may be missing. */
@@ -67,11 +111,14 @@
   }
 </script>
 
+{#if folder.run !== null}
+<FolderExportDialog {folder} run={folder.run} />
+{:else}
 <Dialog open title={t(TITLES[file.stage])} step={file.stage} testid="export-dialog" onClose={close}>
   {#if file.stage === 'choose'}
     <form id="export" onsubmit={begin}>
-      <fieldset>
-        <legend class="visually-hidden">{t('exportWhat')}</legend>
+      <fieldset class="what">
+        <legend>{t('exportWhat')}</legend>
         {#each choices as { whole, words, detail } (whole)}
           {@const what = whole ? 'team' : 'bucket'}
           <ChoiceCard
@@ -85,9 +132,25 @@
           />
         {/each}
       </fieldset>
+      <fieldset>
+        <legend>{t('exportAs')}</legend>
+        {#each FORMS as { as, words, detail } (as)}
+          <ChoiceCard
+            name="export-as"
+            value={as}
+            checked={form === as}
+            words={t(words)}
+            detail={t(detail)}
+            testid="export-as-{as}"
+            onChoose={() => (form = as)}
+          />
+        {/each}
+      </fieldset>
+      {#if form === 'folder'}<DiskFolderField label={t('exportInto')} error={folder.error} bind:value={dir} />{/if}
     </form>
-    <p class="hint">{t('exportHint')}</p>
+    <p class="hint">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>
   {:else if file.stage === 'exporting'}
+    {#if file.total > 0}<Progress label={t('exporting')} done={file.keys} of={file.total} />{/if}
     <p class="running" data-testid="export-progress"><Spinner />{t('exportProgress', amount)}</p>
   {:else if file.stage === 'done'}
     <p class="running" role="status" data-testid="export-done">
@@ -100,6 +163,9 @@
       {file.path === '' ? t('exportInDownloads') : visible(file.path)}
     </p>
     {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
+    {#if file.missed.missing !== undefined}
+      <p data-testid="export-missing">{t('exportMissing', { count: file.missed.missing })}</p>
+    {/if}
   {:else if file.stage === 'saving'}
     <p class="running" role="status" data-testid="export-saving"><Spinner />{t('exportChoosePlace', amount)}</p>
   {:else if file.stage === 'unsaved' && file.trouble === null}
@@ -128,8 +194,21 @@
     {/if}
   {/snippet}
 </Dialog>
+{/if}
 
 <style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+  legend {
+    margin-bottom: var(--space-2);
+    padding: 0;
+    font-weight: var(--weight-medium);
+  }
+  .what {
+    grid-template-columns: repeat(auto-fit, minmax(min(11rem, 100%), 1fr));
+  }
   fieldset {
     display: grid;
     gap: var(--space-2);

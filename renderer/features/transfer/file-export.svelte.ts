@@ -22,6 +22,7 @@ const TYPES = {
   jsonl: 'application/x-ndjson',
   csv: 'text/csv',
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  zip: 'application/zip',
 } as const;
 export type ExportFormat = keyof typeof TYPES;
 
@@ -32,12 +33,14 @@ export class FileExport {
   stage = $state<ExportStage>('choose');
   name = $state('');
   keys = $state(0);
+  /** All keys, or 0 if that is unknown. */
+  total = $state(0);
   bytes = $state(0);
   /** The path of the saved file. Empty if the browser does not reveal it. */
   path = $state('');
   trouble = $state.raw<TransferError | null>(null);
   /** Data that may be missing from the file: newer writes on offline devices, and file contents. */
-  missed = $state.raw<Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>>({});
+  missed = $state.raw<Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents' | 'missing'>>({});
 
   constructor(ports: ExportPorts) {
     this.#ports = ports;
@@ -63,11 +66,13 @@ export class FileExport {
       false,
       null,
     ];
+    this.total = 0;
     this.name = exportName(bucket, this.#ports.now(), format);
     try {
       const { transferId } = await this.#ports.api.startExport({
         ...(bucket !== null && { bucket }),
-        ...(format === 'jsonl' ? { reachable: true } : { format }),
+        ...(format !== 'jsonl' && { format }),
+        ...((format === 'jsonl' || format === 'zip') && { reachable: true }),
         ...(keys !== null && { keys }),
       });
       this.#file = await this.#fetch(transferId, TYPES[format]);
@@ -110,7 +115,7 @@ export class FileExport {
         part.isBase64 === true ? Uint8Array.from(atob(part.text), (byte) => byte.charCodeAt(0)) : part.text,
       ]);
       pieces.push(piece);
-      this.keys = part.keys;
+      [this.keys, this.total] = [part.keys, part.total ?? 0];
       this.bytes += piece.size;
       this.missed = part;
       ({ isDone } = part);

@@ -10,11 +10,39 @@ export default {
     failed: 'Das hat nicht geklappt',
     andMore: 'und { $count } weitere',
 
-    exportTitle: 'Einträge exportieren',
+    exportTitle: 'Exportieren',
     exportWhat: 'Was exportiert wird',
     openFolder: 'Der geöffnete Ordner',
     wholeTeam: 'Das ganze Team',
-    wholeTeamDetail: 'Alle Ordner samt ihren eigenen Einstellungen',
+    wholeTeamDetail: 'Alle Ordner',
+    exportAs: 'In welcher Form',
+    asBackup: 'Eine Sicherung',
+    asBackupDetail: 'Eine Datei für Ringleaf selbst',
+    asZip: 'Eine ZIP-Datei',
+    asZipDetail: 'Gewöhnliche Dateien, verpackt zum Versenden oder Aufheben',
+    asFolder: 'Ein Ordner auf diesem Computer',
+    asFolderDetail: 'Gewöhnliche Dateien für Obsidian, Excel und andere Programme',
+    exportInto: 'Neuen Ordner anlegen in',
+    exportNeedsFolder: 'Geben Sie an, wohin der neue Ordner soll.',
+    plainHint:
+      'Notizen werden Markdown-Dateien mit funktionierenden Links, Tabellen gibt es auch als CSV. Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
+    exportShare: 'Bisher { $done } von { $total }, { $size }',
+    exportGoesOn: 'Der Export läuft weiter, wenn Sie dies schließen.',
+    exportFiles: `{ $count ->
+       [one] 1 Datei, { $size }
+      *[other] { $count } Dateien, { $size }
+    }`,
+    exportHasGaps: 'Exportiert, aber vielleicht fehlt etwas',
+    exportDetails: 'Einzelheiten',
+    exportedTo: 'Exportiert nach { $dir }',
+    exportConflicts: `{ $count ->
+       [one] 1 Eintrag hat mehrere Versionen.
+      *[other] { $count } Einträge haben mehrere Versionen.
+    } Die älteren tragen „(conflict)“ im Namen.`,
+    exportMissing: `{ $count ->
+       [one] 1 Datei fehlt.
+      *[other] { $count } Dateien fehlen.
+    } „Not exported.txt“ im Export sagt, welche und warum.`,
     exportHint:
       'Eine Datei, die Ringleaf wieder einlesen kann, mit allen Konflikten und Löschungen. Frühere Versionen enthält sie nicht. Wer die Datei hat, kann sie lesen.',
     export: 'Exportieren',

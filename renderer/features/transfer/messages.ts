@@ -8,11 +8,39 @@ export const t = translator('transfer', {
   failed: 'It did not work',
   andMore: 'and { $count } more',
 
-  exportTitle: 'Export records',
+  exportTitle: 'Export',
   exportWhat: 'What to export',
   openFolder: 'The folder that is open',
   wholeTeam: 'The whole team',
-  wholeTeamDetail: 'Every folder, and the settings of those that have their own',
+  wholeTeamDetail: 'Every folder',
+  exportAs: 'In which form',
+  asBackup: 'A backup',
+  asBackupDetail: 'One file for Ringleaf itself',
+  asZip: 'A zip file',
+  asZipDetail: 'Ordinary files, packed to send or keep',
+  asFolder: 'A folder on this computer',
+  asFolderDetail: 'Ordinary files for Obsidian, Excel and other programs',
+  exportInto: 'Make the new folder in',
+  exportNeedsFolder: 'Say where the new folder should go.',
+  plainHint:
+    'Notes become Markdown files with working links, and tables also come as CSV. Earlier versions are not in it. Whoever has the files can read them.',
+  exportShare: '{ $done } of { $total }, { $size } so far',
+  exportGoesOn: 'The export goes on if you close this.',
+  exportFiles: `{ $count ->
+     [one] 1 file, { $size }
+    *[other] { $count } files, { $size }
+  }`,
+  exportHasGaps: 'Exported, but something may be missing',
+  exportDetails: 'Details',
+  exportedTo: 'Exported to { $dir }',
+  exportConflicts: `{ $count ->
+     [one] 1 thing waits to be merged.
+    *[other] { $count } things wait to be merged.
+  } The older versions have “(conflict)” in their names.`,
+  exportMissing: `{ $count ->
+     [one] 1 file is missing.
+    *[other] { $count } files are missing.
+  } “Not exported.txt” in the export says which, and why.`,
   exportHint:
     'One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.',
   export: 'Export',
