@@ -112,88 +112,88 @@
 </script>
 
 {#if folder.run !== null}
-<FolderExportDialog {folder} run={folder.run} />
+  <FolderExportDialog {folder} run={folder.run} />
 {:else}
-<Dialog open title={t(TITLES[file.stage])} step={file.stage} testid="export-dialog" onClose={close}>
-  {#if file.stage === 'choose'}
-    <form id="export" onsubmit={begin}>
-      <fieldset class="what">
-        <legend>{t('exportWhat')}</legend>
-        {#each choices as { whole, words, detail } (whole)}
-          {@const what = whole ? 'team' : 'bucket'}
-          <ChoiceCard
-            name="export-what"
-            value={what}
-            checked={isWhole === whole}
-            {words}
-            {detail}
-            testid="export-{what}"
-            onChoose={() => (isWhole = whole)}
-          />
-        {/each}
-      </fieldset>
-      <fieldset>
-        <legend>{t('exportAs')}</legend>
-        {#each FORMS as { as, words, detail } (as)}
-          <ChoiceCard
-            name="export-as"
-            value={as}
-            checked={form === as}
-            words={t(words)}
-            detail={t(detail)}
-            testid="export-as-{as}"
-            onChoose={() => (form = as)}
-          />
-        {/each}
-      </fieldset>
-      {#if form === 'folder'}<DiskFolderField label={t('exportInto')} error={folder.error} bind:value={dir} />{/if}
-    </form>
-    <p class="hint">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>
-  {:else if file.stage === 'exporting'}
-    {#if file.total > 0}<Progress label={t('exporting')} done={file.keys} of={file.total} />{/if}
-    <p class="running" data-testid="export-progress"><Spinner />{t('exportProgress', amount)}</p>
-  {:else if file.stage === 'done'}
-    <p class="running" role="status" data-testid="export-done">
-      <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportDone', {
-        ...amount,
-        file: file.name,
-      })}
-    </p>
-    <p class="hint" data-testid="export-place">
-      {file.path === '' ? t('exportInDownloads') : visible(file.path)}
-    </p>
-    {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
-    {#if file.missed.missing !== undefined}
-      <p data-testid="export-missing">{t('exportMissing', { count: file.missed.missing })}</p>
-    {/if}
-  {:else if file.stage === 'saving'}
-    <p class="running" role="status" data-testid="export-saving"><Spinner />{t('exportChoosePlace', amount)}</p>
-  {:else if file.stage === 'unsaved' && file.trouble === null}
-    <p role="status" data-testid="export-unsaved">{t('exportNoPlace', amount)}</p>
-  {:else if file.stage === 'stopped'}
-    <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
-  {:else if file.trouble !== null}
-    <ErrorCard trouble={file.trouble} testid="export-trouble" />
-  {/if}
-  {#snippet footer()}
+  <Dialog open title={t(TITLES[file.stage])} step={file.stage} testid="export-dialog" onClose={close}>
     {#if file.stage === 'choose'}
-      <Button onclick={close}>{t('cancel')}</Button>
-      <Button variant="primary" type="submit" form="export" data-testid="export-now">{t('export')}</Button>
+      <form id="export" onsubmit={begin}>
+        <fieldset class="what">
+          <legend>{t('exportWhat')}</legend>
+          {#each choices as { whole, words, detail } (whole)}
+            {@const what = whole ? 'team' : 'bucket'}
+            <ChoiceCard
+              name="export-what"
+              value={what}
+              checked={isWhole === whole}
+              {words}
+              {detail}
+              testid="export-{what}"
+              onChoose={() => (isWhole = whole)}
+            />
+          {/each}
+        </fieldset>
+        <fieldset>
+          <legend>{t('exportAs')}</legend>
+          {#each FORMS as { as, words, detail } (as)}
+            <ChoiceCard
+              name="export-as"
+              value={as}
+              checked={form === as}
+              words={t(words)}
+              detail={t(detail)}
+              testid="export-as-{as}"
+              onChoose={() => (form = as)}
+            />
+          {/each}
+        </fieldset>
+        {#if form === 'folder'}<DiskFolderField label={t('exportInto')} error={folder.error} bind:value={dir} />{/if}
+      </form>
+      <p class="hint">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>
     {:else if file.stage === 'exporting'}
-      <Button data-testid="export-stop" onclick={close}>{t('stop')}</Button>
-    {:else if file.stage === 'unsaved'}
-      <Button data-testid="export-close" onclick={close}>{t('close')}</Button>
-      <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>{t('save')}</Button>
-    {:else}
-      {#if file.stage === 'done'}
-        <Button data-testid="export-save-again" onclick={() => void file.save()}>{t('saveAgain')}</Button>
-      {:else if file.stage !== 'saving'}
-        <Button data-testid="export-again" onclick={() => begin()}>{t('exportAgain')}</Button>
+      {#if file.total > 0}<Progress label={t('exporting')} done={file.keys} of={file.total} />{/if}
+      <p class="running" data-testid="export-progress"><Spinner />{t('exportProgress', amount)}</p>
+    {:else if file.stage === 'done'}
+      <p class="running" role="status" data-testid="export-done">
+        <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportDone', {
+          ...amount,
+          file: file.name,
+        })}
+      </p>
+      <p class="hint" data-testid="export-place">
+        {file.path === '' ? t('exportInDownloads') : visible(file.path)}
+      </p>
+      {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
+      {#if file.missed.missing !== undefined}
+        <p data-testid="export-missing">{t('exportMissing', { count: file.missed.missing })}</p>
       {/if}
-      <Button variant="primary" data-testid="export-close" onclick={close}>{t('close')}</Button>
+    {:else if file.stage === 'saving'}
+      <p class="running" role="status" data-testid="export-saving"><Spinner />{t('exportChoosePlace', amount)}</p>
+    {:else if file.stage === 'unsaved' && file.trouble === null}
+      <p role="status" data-testid="export-unsaved">{t('exportNoPlace', amount)}</p>
+    {:else if file.stage === 'stopped'}
+      <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
+    {:else if file.trouble !== null}
+      <ErrorCard trouble={file.trouble} testid="export-trouble" />
     {/if}
-  {/snippet}
-</Dialog>
+    {#snippet footer()}
+      {#if file.stage === 'choose'}
+        <Button onclick={close}>{t('cancel')}</Button>
+        <Button variant="primary" type="submit" form="export" data-testid="export-now">{t('export')}</Button>
+      {:else if file.stage === 'exporting'}
+        <Button data-testid="export-stop" onclick={close}>{t('stop')}</Button>
+      {:else if file.stage === 'unsaved'}
+        <Button data-testid="export-close" onclick={close}>{t('close')}</Button>
+        <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>{t('save')}</Button>
+      {:else}
+        {#if file.stage === 'done'}
+          <Button data-testid="export-save-again" onclick={() => void file.save()}>{t('saveAgain')}</Button>
+        {:else if file.stage !== 'saving'}
+          <Button data-testid="export-again" onclick={() => begin()}>{t('exportAgain')}</Button>
+        {/if}
+        <Button variant="primary" data-testid="export-close" onclick={close}>{t('close')}</Button>
+      {/if}
+    {/snippet}
+  </Dialog>
 {/if}
 
 <style>
