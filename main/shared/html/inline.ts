@@ -20,7 +20,8 @@ export function words(children: readonly HtmlChild[]): string {
   );
 }
 
-function span({ name, attributes, children, markdown, link }: HtmlNode): string {
+function span(node: HtmlNode): string {
+  const { name, attributes, children, markdown } = node;
   if (markdown !== undefined) return markdown;
   const mark = MARKS[name];
   if (mark !== undefined) return marked(words(children), mark);
@@ -32,17 +33,8 @@ function span({ name, attributes, children, markdown, link }: HtmlNode): string 
       const fence = '`'.repeat(1 + longestBackticks(text));
       return text === '' ? '' : `${fence}${fence.length > 1 ? ` ${text} ` : text}${fence}`;
     }
-    case 'a': {
-      const [text, address] = [words(children.filter((child) => !isPicture(child))), addressOf(attributes)];
-      // Pictures are moved out of links, because notes do not support a picture inside a link.
-      const pictures = words(children.filter(isPicture));
-      const label = tidy(text.replaceAll('\n', ' '));
-      const written = link?.(label);
-      if (written !== undefined)
-        return pictures + (label === '' ? written : text.replace(/\S(?:.*\S)?/s, () => written));
-      if (address === '' || text.trim() === '') return pictures + text;
-      return pictures + (plain(children) === address ? address : `[${label}](${address})`);
-    }
+    case 'a':
+      return anchor(node);
     case 'input':
       return fieldWords(attributes);
     case 'select':
@@ -58,6 +50,17 @@ function span({ name, attributes, children, markdown, link }: HtmlNode): string 
       // A block in inline content, such as inside a heading.
       return BLOCKS.has(name) ? `\n${words(children)}\n` : words(children);
   }
+}
+
+function anchor({ attributes, children, link }: HtmlNode): string {
+  const [text, address] = [words(children.filter((child) => !isPicture(child))), addressOf(attributes)];
+  // Pictures are moved out of links, because notes do not support a picture inside a link.
+  const pictures = words(children.filter(isPicture));
+  const label = tidy(text.replaceAll('\n', ' '));
+  const written = link?.(label);
+  if (written !== undefined) return pictures + (label === '' ? written : text.replace(/\S(?:.*\S)?/s, () => written));
+  if (address === '' || text.trim() === '') return pictures + text;
+  return pictures + (plain(children) === address ? address : `[${label}](${address})`);
 }
 
 /** Converts superscript or subscript. Formatted content, such as a footnote link, is kept as it is. */

@@ -34,7 +34,10 @@ export function withSemanticTags(node: HtmlNode, isOuterKept = false): HtmlNode 
   const kind = SPANS[name];
   if (kind === 'strong' && isPlain) return { name: 'span', attributes, children };
   const inner = { ...node, name: kind ?? name, children };
-  if (name !== 'span') return inner;
+  return name === 'span' ? withEmphasis(inner, style) : inner;
+}
+
+function withEmphasis(inner: HtmlNode, style: string): HtmlNode {
   const wrappers = [
     ...(/font-weight:\s*(?:bold|[6-9]00)/.test(style) ? ['strong'] : []),
     ...(/font-style:\s*italic/.test(style) ? ['em'] : []),

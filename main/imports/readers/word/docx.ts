@@ -28,6 +28,8 @@ const STYLE_MAP = [
   "r[style-name='Emphasis'] => em",
   'comment-reference => sup',
 ];
+/** mammoth leaves the switches of a field such as `HYPERLINK "address" \l "fragment"` in the address. */
+const FIELD_SWITCHES = /<a href="([^"]*?)&quot;(\s+\\[^"]*)"/g;
 const MAIN_PART = 'word/document.xml';
 /** The types of relationships to content that has no Markdown. */
 const OBJECTS = new Set(['chart', 'chartEx', 'diagramData', 'oleObject', 'package', 'aFChunk']);
@@ -41,13 +43,17 @@ export async function readDocx(archive: Package, name: string): Promise<Docx> {
   const convertImage = mammoth.images.imgElement(async (image) => {
     const src = (await image.readAsBuffer()).toString();
     // The type is null if the document declares none.
-    pictures.set(src, (image.contentType as string | null) ?? '');
+    pictures.set(src, image.contentType || '');
     return { src };
   });
   // mammoth takes an opened archive as `file`, which its types omit.
   const input = { file: parts } as unknown as Parameters<typeof mammoth.convertToHtml>[0];
   const options = { convertImage, styleMap: STYLE_MAP, includeEmbeddedStyleMap: false, externalFileAccess: false };
-  const { value: html, messages } = await mammoth.convertToHtml(input, options);
+  const { value, messages } = await mammoth.convertToHtml(input, options);
+  const html = value.replaceAll(FIELD_SWITCHES, (_, address: string, switches: string) => {
+    const fragment = /\\l\s+&quot;(.*?)(?:&quot;|$)/.exec(switches)?.[1];
+    return `<a href="${address}${fragment === undefined ? '' : `#${fragment}`}"`;
+  });
   const external = messages.filter(({ type }) => type === 'error').length;
   return { html, pictures, external, unconverted: [...parts.withFormulas, ...(await unconvertedParts(archive))] };
 }

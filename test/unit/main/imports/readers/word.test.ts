@@ -76,6 +76,13 @@ test('IM-80 a document becomes a note with its structure and pictures', async ()
   assert.deepEqual([...(await read({ 'Plan.docx': file, 'a.png': 'a' })).values.keys()], ['Plan.docx', 'a.png']);
 });
 
+test('IM-80 a hyperlink field keeps its fragment and loses its other switches', async () => {
+  const mark = (type: string): string => `<w:r><w:fldChar w:fldCharType="${type}"/></w:r>`;
+  const code = String.raw`<w:r><w:instrText> HYPERLINK "https://example.org/" \l "top" \t "_blank"</w:instrText></w:r>`;
+  const file = docx(paragraph(mark('begin') + code + mark('separate') + run('shop') + mark('end')));
+  assert.equal((await read({ 'a.docx': file })).text('a.md'), '[shop](https://example.org/#top)\n');
+});
+
 test('IM-81 notes and comments become footnotes, and other content is reported', async () => {
   const references = '<w:r><w:footnoteReference w:id="5"/></w:r><w:r><w:commentReference w:id="0"/></w:r><m:oMath/>';
   const file = docx(
