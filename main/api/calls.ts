@@ -12,7 +12,7 @@ import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../files/local/calls.ts';
 import { HISTORY_CALLS } from '../history/calls.ts';
 import { ID_CALLS } from '../ids/calls.ts';
-import { IMPORT_CALLS } from '../imports/calls.ts';
+import { IMPORT_CALLS, type ImportsHost } from '../imports/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
@@ -30,6 +30,7 @@ export type CallHost = BackupHost &
   EditingHost &
   ExportsHost &
   FilesHost &
+  ImportsHost &
   LinksHost &
   LocalHost &
   JobsHost &

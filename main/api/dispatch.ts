@@ -36,6 +36,8 @@ export interface Dispatch {
   files(): Files;
   /** For the HTTP route that streams imports. @throws ApiError `NO_TEAM`. */
   level(): Backend['session']['level'];
+  /** For the HTTP route that imports its body. @throws ApiError `NO_TEAM`. */
+  imports(): Backend['session']['imports'];
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
@@ -82,6 +84,7 @@ export function createDispatch(backend: Backend): Dispatch {
     engine: () => engineOf(backend),
     files: () => backend.session.files,
     level: () => backend.session.level,
+    imports: () => backend.session.imports,
     links: backend.links,
     onEvent: (handler) => subscribe(backend, handler),
     onTeam: (handler) => backend.onTeam(handler),

@@ -57,3 +57,9 @@ export class CliError extends Error {
     this.api = api;
   }
 }
+
+/** Returns 4 if importing the same file again may succeed. */
+export function failureCode(codes: readonly string[]): ExitCode {
+  if (codes.length === 0) return 0;
+  return codes.some((code) => exitCodeOf(code) === 4) ? 4 : 1;
+}

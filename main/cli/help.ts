@@ -196,10 +196,13 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
   ringleaf export --from DATA-FOLDER/store.removed-1 --file found.jsonl`,
   },
   import: {
-    words: 'FILE|-',
-    does: 'write a backup, new records or a spreadsheet',
-    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled', 'amounts'],
-    more: `A CSV, TSV, XLSX or ODS file needs a bucket; --key names the column with the keys:
+    words: 'DIR|FILE|-',
+    does: 'write a folder, an archive, a spreadsheet or a backup',
+    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled', 'amounts', 'prefix', 'fallback', 'undo'],
+    more: `A folder, a zip, a Word document or an export of Notion, Evernote, Joplin or Keep needs a bucket.
+Paths become keys, below --prefix if it is given. Ctrl-C stops, and --undo takes the import back:
+  ringleaf import ~/Vault --bucket notes --dry-run
+A CSV, TSV, XLSX or ODS file needs a bucket; --key names the column with the keys:
   ringleaf import tools.xlsx --bucket tools --key Number
 A backup names its buckets itself. Each of its lines is one of "ringleaf export", or a new record:
   {"bucket": "notes", "key": "lamp", "value": "Hall, 2nd floor"}
@@ -216,6 +219,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   file: ['F', 'read from this file, or write to it'],
   type: ['T', 'content type, such as text/markdown'],
   key: ['COLUMN', 'the column that names the records'],
+  undo: ['ID', 'take back an import of files; the import prints its ID'],
   sheet: ['NAME', 'the sheet of the workbook; --dry-run lists them'],
   'header-row': ['N', 'the row with the headings, or 0 for none'],
   at: ['TIME', 'as it was then'],

@@ -44,6 +44,7 @@ export const OPTIONS = {
   forget: { type: 'boolean' },
   words: { type: 'boolean' },
   list: { type: 'boolean' },
+  undo: { type: 'string' },
   withdraw: { type: 'string' },
   name: { type: 'string' },
   person: { type: 'string' },

@@ -2,15 +2,16 @@
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { ErrorCode, ImportReport, SheetReport } from '../contract/index.ts';
+import type { FileImportReport, ImportReport, SheetReport } from '../contract/index.ts';
 import { REPORTED_ROWS_MAX } from '../sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
 import { isDailyBackup, restoreRequest } from './backup-commands.ts';
 import { backupOf } from './backup-of.ts';
-import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { CliError, failureCode, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
 import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
+import { holdsFiles, importFiles, printReport, undoImport } from './import-files.ts';
 import type { Invocation } from './invocation.ts';
 import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
@@ -120,11 +121,17 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
 }
 
 export async function importAll(call: Invocation): Promise<ExitCode> {
+  const undone = call.option('undo');
+  if (undone !== undefined) return undoImport(call, undone);
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
   const bucket = call.option('bucket');
+  if (bucket === undefined && isDailyBackup(file)) return showImport(call, await restoreRequest(call, file));
+  if (file !== '-' && (await holdsFiles(file))) {
+    if (bucket !== undefined) return importFiles(call, file, bucket);
+    throw new CliError(1, `files go into a bucket: import ${shellWord(file)} --bucket BUCKET`);
+  }
   if (SHEET_NAME.test(file) && bucket === undefined)
     throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
-  if (bucket === undefined && isDailyBackup(file)) return showImport(call, await restoreRequest(call, file));
   const body = file === '-' ? process.stdin : await openFile(file);
   if (bucket === undefined) return importNamed(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
@@ -210,6 +217,8 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     dryRun: call.dryRun ? 'true' : undefined,
     respelled: call.findsRespelled ? 'true' : undefined,
     amounts: call.given.includes('amounts') ? 'true' : undefined,
+    prefix: call.option('prefix'),
+    fallback: call.fallback ? 'true' : undefined,
   };
   const ask: MemberRequest = {
     method: 'POST',
@@ -219,7 +228,10 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     body,
   };
   const before = new Date().toISOString();
-  const report = (await finished(call, ask)) as SheetReport;
+  const report = (await finished(call, ask)) as SheetReport | FileImportReport;
+  // Standard input may have been an archive.
+  if ('app' in report) return printReport(call, report);
+  if (query.prefix !== undefined) call.warn('--prefix is for folders and archives, and this is a spreadsheet');
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     call.out(
@@ -301,10 +313,4 @@ function finished(call: Invocation, ask: MemberRequest): Promise<unknown> {
   return call.client.json(ask).catch((error: unknown) => {
     throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
   });
-}
-
-/** Returns 4 if importing the same file again may succeed. */
-function failureCode(codes: readonly ErrorCode[]): ExitCode {
-  if (codes.length === 0) return 0;
-  return codes.some((code) => exitCodeOf(code) === 4) ? 4 : 1;
 }

@@ -2,6 +2,7 @@
 import type { ImportReport } from './backup.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { HistoryResult } from './history.ts';
+import type { FileImportReport } from './imports.ts';
 import type { BatchResult, ReadResult, WriteResult } from './records.ts';
 import type { SheetReport } from './sheet-report.ts';
 
@@ -15,7 +16,7 @@ export interface HttpBodies {
   readonly history: HistoryResult;
   readonly upload: UploadProgress;
   readonly importReport: ImportReport;
-  readonly sheetReport: SheetReport;
+  readonly bucketImport: SheetReport | FileImportReport;
   readonly health: Health;
   readonly object: Readonly<Record<string, unknown>>;
 }

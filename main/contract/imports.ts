@@ -12,6 +12,17 @@ export interface FileImportCalls {
     readonly prefix?: string;
     readonly paths?: readonly string[];
   }) => FileImport;
+  /**
+   * Imports files or folders of this device in one step, and returns at once. `paths` are absolute. With `dryRun`, the
+   * import ends in the state `preview`. With `fallback`, keys are stored on this device if no quorum answers.
+   */
+  startFileImport: (params: {
+    readonly bucket: string;
+    readonly prefix?: string;
+    readonly paths: readonly string[];
+    readonly dryRun?: boolean;
+    readonly fallback?: boolean;
+  }) => FileImport;
   /** Adds up to 1,000 files, with `bytes` in base64. Bytes for a path that was sent before are appended. */
   uploadFileImport: (params: {
     readonly id: string;
@@ -72,6 +83,22 @@ export interface FileImport {
   readonly kept?: number;
   /** The cause of the state `failed`. */
   readonly error?: ApiErrorBody;
+}
+
+/** The result of importing an archive or a document. */
+export interface FileImportReport
+  extends Pick<FileImport, 'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'failures' | 'failed'> {
+  /** Names the import for an undo. Absent in a dry run. */
+  readonly id?: string;
+  readonly dryRun: boolean;
+  readonly app: ImportApp;
+  /** The import was stopped before its end. */
+  readonly stopped?: true;
+  readonly leftOut: {
+    /** The first 100 things of each reason that were not imported. */
+    readonly files: readonly LeftOutFile[];
+    readonly counts: Readonly<Partial<Record<LeftOutReason, number>>>;
+  };
 }
 
 export interface ImportCounts {

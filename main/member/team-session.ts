@@ -15,6 +15,7 @@ import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import { IdUpdater } from '../ids/updater.ts';
+import { Imports } from '../imports/imports.ts';
 import { Jobs } from '../jobs/jobs.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
@@ -59,6 +60,7 @@ export interface TeamSession extends TeamServices {
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
   readonly jobs: Jobs;
+  readonly imports: Imports;
   readonly counts: Counts;
   readonly reminders: Reminders;
   readonly emptyings: Emptyings;
@@ -181,6 +183,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const links = new Links({ engine, search });
   const jobs = new Jobs({ engine, portsOf, store, links, log: init.log });
   await jobs.resume();
+  const importTeam = { id: charter.team.id, engine: local.engine, files, log: init.log };
+  const imports = await Imports.open(importTeam, dataDir, network?.online ?? Promise.resolve());
   const collector = new Collector({
     engine,
     parts: files.parts,
@@ -265,6 +269,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     merging,
     moves,
     jobs,
+    imports,
     collector,
     emptyings,
     counts,
@@ -282,6 +287,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       await lettingIn.close();
       level.stop();
       jobs.close();
+      await imports.close(engine.standing().status === 'left');
       counts.stop();
       reminders.stop();
       ids.stop();

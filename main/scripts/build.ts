@@ -55,6 +55,7 @@ const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
       cli: 'cli/index.ts',
       'search-worker': 'search/worker.ts',
       'text-worker': 'file-text/worker.ts',
+      'import-worker': 'imports/read-worker.ts',
       'workbook-worker': 'sheets/workbook-worker.ts',
     },
   },

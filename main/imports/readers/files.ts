@@ -1,14 +1,16 @@
 /** Reads any folder or archive, such as an Obsidian vault: paths become keys, and bytes stay as they are. */
 import { typeOfName } from '../../formats/name-type.ts';
-import type { Reader } from '../reader.ts';
+import { DEFAULT_CONTENT_TYPE } from '../../formats/values.ts';
+import type { Item, Reader, SourceFile } from '../reader.ts';
+import { streamed } from '../sources/entry.ts';
 
 export const filesReader: Reader = {
   app: 'files',
   recognizes: () => true,
-  async *read({ files }) {
-    for (const file of files) {
-      const contentType = typeOfName(file.path, undefined) ?? 'application/octet-stream';
-      yield await Promise.resolve({ kind: 'value', key: file.path, contentType, content: file } as const);
-    }
-  },
+  read: ({ files }) => streamed(files.map(itemOf)),
 };
+
+function itemOf(file: SourceFile): Item {
+  const contentType = typeOfName(file.path.replace(/\.markdown$/i, '.md'), undefined) ?? DEFAULT_CONTENT_TYPE;
+  return { kind: 'value', key: file.path, contentType, content: file };
+}

@@ -2,9 +2,9 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale } from '../../../engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { drained, readBody, sendJson, setSafeHeaders } from '../exchange.ts';
+import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
-import { toBucket } from '../../../formats/names.ts';
+import { toBucket, toPrefix } from '../../../formats/names.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -20,6 +20,9 @@ const IMPORT_QUERY = {
   dryRun: 'boolean',
   respelled: 'boolean',
   amounts: 'boolean',
+  prefix: 'text',
+  name: 'text',
+  fallback: 'boolean',
 } as const;
 const EXPORT_QUERY = { format: 'text', reachable: 'boolean' } as const;
 const SPREADSHEET: Content = {
@@ -35,7 +38,8 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       operation: {
         id: 'importSheet',
         tag: 'sheets',
-        summary: 'Import a spreadsheet as records',
+        summary: 'Import a spreadsheet, an archive or a document',
+        description: 'The content decides how the body is read. Its `Content-Type` only names the charset of a text.',
         query: IMPORT_QUERY,
         parameters: {
           key: { description: 'The heading of the column that holds the keys.' },
@@ -43,18 +47,21 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
+          prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
+          name: { description: 'The file name of a document, which becomes the title of its note.' },
+          fallback: { description: 'Stores the keys of an archive or a document on this device if no quorum answers.' },
         },
         body: {
           ...SPREADSHEET,
           'text/tab-separated-values': 'text',
           'application/vnd.oasis.opendocument.spreadsheet': 'bytes',
         },
-        responses: { 200: { description: 'The report, also if some rows failed.', content: json('sheetReport') } },
+        responses: { 200: { description: 'The report, also if some rows or files failed.', content: json('bucketImport') } },
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
         const { importSheet, SHEET_BYTES_MAX } = await sheets();
-        const { key, sheet, headerRow, dryRun, respelled, amounts } = pick(query, IMPORT_QUERY);
+        const { key, sheet, headerRow, dryRun, respelled, amounts, prefix, name, fallback } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
@@ -66,7 +73,16 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
           ...(typeof headerRow === 'number' && { headerRow }),
         };
         const engine = dispatch.engine();
-        const body = await readBody(request, SHEET_BYTES_MAX, 'spreadsheet');
+        const { importBody } = await import('./imports.ts');
+        const body = await importBody(request, dispatch.imports(), {
+          bucket: options.bucket,
+          prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
+          name: typeof name === 'string' ? name : 'Import',
+          dryRun: options.dryRun,
+          fallback: fallback === true,
+          sheetBytesMax: SHEET_BYTES_MAX,
+        });
+        if (!Buffer.isBuffer(body)) return sendJson(response, 200, body);
         refuseForm(options.contentType);
         refuseOneLine(options.contentType, body);
         sendJson(response, 200, await importSheet(engine, body, options));

@@ -1,0 +1,119 @@
+/** `import` of a folder, an archive or a document, and the undo of such an import. */
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import type { FileImport, FileImportReport, LeftOutReason } from '../contract/index.ts';
+import { isRunning, reportOf } from '../imports/report.ts';
+import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { at, ConnectionLost } from './member-client.ts';
+import { show, table } from './table.ts';
+
+const REASONS: Readonly<Record<LeftOutReason, string>> = {
+  system: 'a system file',
+  deleted: 'deleted in its app',
+  encrypted: 'encrypted',
+  missing: 'missing from the export',
+  damaged: 'unreadable',
+  unsupported: 'not supported',
+  link: 'a symbolic link',
+  name: 'an unsafe or too long name',
+  size: 'too large',
+};
+
+/** Whether the path is a folder, or a file that is neither a spreadsheet nor a backup. */
+export async function holdsFiles(path: string): Promise<boolean> {
+  const found = await stat(path).catch(() => undefined);
+  if (found?.isFile() !== true) return found?.isDirectory() === true;
+  const { formatOfFile } = await import('../imports/sources/recognize.ts');
+  return /\.(?:zip|jex|tar)$/i.test(path)
+    ? true
+    : (await formatOfFile(path).catch(() => 'other')) !== 'other';
+}
+
+export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
+  const { dryRun, fallback } = call;
+  const body = JSON.stringify({ bucket, prefix: call.option('prefix'), paths: [resolve(path)], dryRun, fallback });
+  const started = (await call.client.json({ method: 'POST', path: at('imports'), body })) as FileImport;
+  const ended = await follow(call, started);
+  if (dryRun && ended.state !== 'stopped') await act(call, ended.id, 'stop');
+  if (ended.error !== undefined) {
+    const { code, message } = ended.error;
+    if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
+    throw new CliError(exitCodeOf(code), message, { code, body: JSON.stringify(ended.error) });
+  }
+  return printReport(call, reportOf(ended, dryRun));
+}
+
+export function printReport(call: Invocation, report: FileImportReport): ExitCode {
+  const { id, dryRun, counts, written, changed, unchanged, failed, failures, leftOut } = report;
+  if (call.json) call.out(`${JSON.stringify(report)}\n`);
+  else {
+    const { notes, records, pictures, files } = counts;
+    const head = ['notes', 'records', 'pictures', 'other files', dryRun ? 'would be written' : 'written'];
+    const row = [notes, records, pictures, files, written, changed, unchanged, failed];
+    call.out(table([...head, 'of them replacing', 'unchanged', 'failed'], [row]));
+    const unnamed = Object.values(leftOut.counts).reduce((sum, count) => sum + count, 0) - leftOut.files.length;
+    const lines = [
+      ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
+      ...leftOut.files.map(({ name, reason }) => `left out: ${show(name)} (${REASONS[reason]})`),
+      ...(unnamed > 0 ? [`left out: ${unnamed} more`] : []),
+      ...failureLines(report),
+      ...(id !== undefined && written > 0 ? [undoHint(id)] : []),
+    ];
+    for (const line of lines) call.out(`${line}\n`);
+  }
+  if (report.stopped !== true) return failureCode(failures.map(({ code }) => code));
+  call.warn('the import was stopped; the same command writes the rest');
+  return 1;
+}
+
+export async function undoImport(call: Invocation, id: string): Promise<ExitCode> {
+  if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
+  const ended = await follow(call, await act(call, id, 'undo'));
+  const { error, done, kept = 0, failed, failures } = ended;
+  if (error !== undefined)
+    throw new CliError(exitCodeOf(error.code), error.message, { code: error.code, body: JSON.stringify(error) });
+  if (call.json) call.out(`${JSON.stringify(ended)}\n`);
+  else {
+    call.out(table(['reverted', 'kept, as changed since', 'failed'], [[done - kept - failed, kept, failed]]));
+    for (const line of failureLines(ended)) call.out(`${line}\n`);
+  }
+  return failureCode(failures.map(({ code }) => code));
+}
+
+/** Waits for the end. Shows the progress on a terminal, and stops the import at the first Ctrl-C. */
+async function follow(call: Invocation, started: FileImport): Promise<FileImport> {
+  const showProgress = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
+  const interrupted = new AbortController();
+  const interrupt = (): void => interrupted.abort();
+  if (started.state !== 'undoing') process.once('SIGINT', interrupt);
+  let now = started;
+  try {
+    while (isRunning(now)) {
+      showProgress(`${now.state}: ${now.done}${now.total > 0 ? ` of ${now.total}` : ''}`);
+      now = interrupted.signal.aborted
+        ? await act(call, now.id, 'stop')
+        : ((await call.client.json({ path: at('imports', now.id) })) as FileImport);
+    }
+    return now;
+  } catch (error) {
+    const isLost = error instanceof ConnectionLost || (error instanceof CliError && error.exitCode === 5);
+    if (!isLost || now.state === 'reading') throw error;
+    throw new CliError(5, 'the member stopped in the middle of the import, and continues it when it starts again');
+  } finally {
+    process.off('SIGINT', interrupt);
+    showProgress('');
+  }
+}
+
+async function act(call: Invocation, id: string, action: 'stop' | 'undo'): Promise<FileImport> {
+  return (await call.client.json({ method: 'POST', path: at('imports', id, action) })) as FileImport;
+}
+
+function failureLines({ failures }: Pick<FileImport, 'failures'>): readonly string[] {
+  return failures.map(({ key, code, message }) => `${show(key)}: ${code} ${show(message)}`);
+}
+
+function undoHint(id: string): string {
+  return `"ringleaf import --undo ${id}" takes it back`;
+}

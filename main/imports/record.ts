@@ -1,0 +1,33 @@
+/** The saved state of an import that has begun to write. */
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { FileImport } from '../contract/index.ts';
+import { syncFolder, writeDurably } from '../disk/durable.ts';
+
+export interface ImportRecord {
+  /** The format of this record, and of the plan and the journal beside it. */
+  readonly format: 1;
+  readonly team: string;
+  /** Wall time in ms. */
+  readonly startedAt: number;
+  readonly fallback: boolean;
+  readonly makesFolders: boolean;
+  readonly info: FileImport;
+}
+
+const RECORD_FILE = 'import.json';
+
+export async function saveRecord(folder: string, record: ImportRecord): Promise<void> {
+  await writeDurably(join(folder, RECORD_FILE), JSON.stringify(record));
+  await syncFolder(dirname(folder));
+}
+
+/** Returns `undefined` if the record is missing, damaged or of another format. */
+export async function loadRecord(folder: string): Promise<ImportRecord | undefined> {
+  try {
+    const record = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as { readonly format?: unknown };
+    return record.format === 1 ? (record as ImportRecord) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,41 @@
+/** The forms in which clients see an import. */
+import { ApiError, errorBody } from '../contract/api-error.ts';
+import type { ApiErrorBody, FileImport, FileImportReport, Phrase } from '../contract/index.ts';
+
+/** Like `errorBody`, with the message in translatable form. */
+export function errorOf(error: unknown): ApiErrorBody {
+  const phrase = error instanceof ApiError ? error.phrase : undefined;
+  return { ...errorBody(error), ...(phrase && { phrase }) };
+}
+
+export function isRunning({ state }: FileImport): boolean {
+  return state === 'reading' || state === 'importing' || state === 'undoing';
+}
+
+/** An import as HTTP shows it. */
+export function withoutPhrases({ failures, error, ...rest }: FileImport): FileImport {
+  return { ...rest, failures: failures.map(withoutPhrase), ...(error && { error: withoutPhrase(error) }) };
+}
+
+/** The answer to a request that imports a file and waits for the end. */
+export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
+  const { id, app = 'files', state, counts, tables, written, changed, unchanged, failed } = ended;
+  return {
+    ...(!dryRun && { id }),
+    dryRun,
+    app,
+    ...(state === 'stopped' && { stopped: true }),
+    counts,
+    tables,
+    written,
+    changed,
+    unchanged,
+    failures: ended.failures.map(withoutPhrase),
+    failed,
+    leftOut: { files: ended.leftOut, counts: ended.leftOutCounts },
+  };
+}
+
+function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
+  return rest;
+}

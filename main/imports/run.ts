@@ -1,0 +1,189 @@
+/**
+ * Compares a plan with the team's data, and writes what differs. Each group of keys goes through
+ *
+ *     read ─► compare ─► store the parts of a large file ─► journal ─► write
+ *
+ * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
+ */
+import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
+import type { ReadOutcome } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { createYielder } from '../engine/backoff.ts';
+import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { NewKeys } from '../engine/new-keys.ts';
+import type { BulkAccess } from '../engine/offline-fallback.ts';
+import type { EncodedManifest } from '../files/uploads.ts';
+import { beginBucket } from '../records/everywhere.ts';
+import { t } from '../shared/messages/imports.ts';
+import { dotsOf, hashOfVersion, type JournalEntry, type WriteEntry } from './journal.ts';
+import type { Plan, TableStep, ValueStep } from './plan.ts';
+import { keysOf, type Pass } from './ports.ts';
+import { isSameContent } from './same-content.ts';
+import { declareTable } from './tables.ts';
+import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
+
+export interface RunOptions extends Pass {
+  readonly plan: Plan;
+  readonly dryRun: boolean;
+  /** Gives new buckets the settings of a folder that was made in a window. */
+  readonly makesFolders: boolean;
+}
+
+interface Write {
+  readonly entry: WriteEntry;
+  readonly value: Buffer;
+  readonly contentType: string;
+  readonly context: string;
+}
+
+const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
+
+/** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */
+export function runPlan(options: RunOptions): Promise<void> {
+  return new Run(options).all();
+}
+
+class Run {
+  readonly #options: RunOptions;
+  readonly #keys: BulkAccess;
+  readonly #begunBuckets = new Set<string>();
+  /** Journalled writes that an interrupted run may or may not have made, by position. */
+  readonly #pending = new Map<number, WriteEntry>();
+  #tally: Tally = NO_TALLY;
+
+  constructor(options: RunOptions) {
+    this.#options = options;
+    this.#keys = keysOf(options);
+  }
+
+  async all(): Promise<void> {
+    const { plan, team, journal, signal, dryRun } = this.#options;
+    await this.#replayJournal();
+    const newKeys = new NewKeys(team.engine, () => undefined);
+    const giveWay = createYielder();
+    try {
+      for await (const page of plan.pages(this.#tally.done)) {
+        signal.throwIfAborted();
+        if ('kind' in page) {
+          this.#count([await this.#declare(page)]);
+          continue;
+        }
+        const added = await newKeys.among(page);
+        const weightOf = (step: ValueStep): number =>
+          isLarge(step) ? GROUP_BYTES + 1 : Math.max(step.size, added.has(step) ? 0 : UNSIZED_BYTES);
+        for (const group of groupsOf(page, weightOf)) {
+          await giveWay();
+          signal.throwIfAborted();
+          this.#count(await this.#importGroup(group, added));
+        }
+      }
+    } catch (error) {
+      if (!dryRun) await journal.append([{ kind: 'progress', tally: this.#tally }]).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  async #replayJournal(): Promise<void> {
+    for await (const entry of this.#options.journal.entries())
+      if (entry.kind === 'write') this.#pending.set(entry.at, entry);
+      else if (entry.kind === 'progress') {
+        this.#tally = entry.tally;
+        for (const at of this.#pending.keys()) if (at < entry.tally.done) this.#pending.delete(at);
+      }
+    this.#options.onTally(this.#tally);
+  }
+
+  #count(results: readonly Result[]): void {
+    this.#tally = tallied(this.#tally, results, this.#options.team.log);
+    this.#options.onTally(this.#tally);
+  }
+
+  async #declare(step: TableStep): Promise<Result> {
+    try {
+      if (this.#options.dryRun) return 'declared';
+      await this.#begin(step.bucket);
+      await declareTable(this.#options, step);
+      return 'declared';
+    } catch (error) {
+      return { key: step.bucket, error };
+    }
+  }
+
+  async #importGroup(steps: readonly ValueStep[], added: ReadonlySet<unknown>): Promise<readonly Result[]> {
+    const { plan, journal, signal } = this.#options;
+    const contents = await plan.bytesOf(steps.filter((step) => !isLarge(step)));
+    const prepared = await Promise.all(
+      steps.map((step) =>
+        this.#prepare(step, contents.get(step), added.has(step)).catch((error: unknown) => ({ key: step.key, error })),
+      ),
+    );
+    signal.throwIfAborted();
+    const entries = prepared.filter(isWrite).map(({ entry }) => entry);
+    if (entries.length > 0) {
+      const fresh: JournalEntry[] = entries.filter(({ at, hash }) => this.#pending.get(at)?.hash !== hash);
+      await journal.append([{ kind: 'progress', tally: this.#tally }, ...fresh]);
+      for (const { bucket } of entries) await this.#begin(bucket);
+    }
+    return Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+  }
+
+  async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {
+    const { plan, signal, dryRun } = this.#options;
+    const { at, bucket, key, isSibling = false } = step;
+    const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
+    const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
+    // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
+    if (pending !== undefined && pending.dots !== dots && !isSibling) return resultOf(pending);
+    const live = siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : { value, contentType }));
+    const chunks = (): AsyncIterable<Buffer> => plan.chunksOf(step, signal);
+    for (const stored of live) if (await isSameContent({ ...step, bytes, chunks }, stored)) return 'unchanged';
+    if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
+    const [old] = live;
+    if (dryRun) return old === undefined || isSibling ? 'added' : 'changed';
+    const version = bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
+    const entry: WriteEntry = {
+      kind: 'write', at, bucket, key, hash: hashOfVersion(version), dots,
+      ...(isSibling && { isSibling }),
+      ...(old && { before: { value: Buffer.from(old.value).toString('base64'), contentType: old.contentType } }),
+    };
+    return { entry, ...version, context: isSibling ? '' : context };
+  }
+
+  /** The upload's id lets a later attempt use the parts that are stored already. */
+  #storeParts(step: ValueStep): Promise<EncodedManifest> {
+    const { id, plan, team, fallback, signal } = this.#options;
+    const { at, bucket, key, size, contentType } = step;
+    const file = { bucket, key, size, contentType, uploadId: `import-${id}-${at}` };
+    return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
+  }
+
+  async #write({ entry, value, contentType, context }: Write): Promise<Result> {
+    const { bucket, key } = entry;
+    // Repeating a write whose answer was lost adds no version.
+    const writeId = `import-${this.#options.id}-${entry.hash.slice(0, 16)}`;
+    try {
+      await this.#keys.write({ bucket, key, value, contentType, writeId, ...(context !== '' && { context }) });
+      return resultOf(entry);
+    } catch (error) {
+      return { key, error };
+    }
+  }
+
+  async #begin(bucket: string): Promise<void> {
+    if (!this.#options.makesFolders || this.#begunBuckets.has(bucket)) return;
+    await beginBucket(this.#options.team.engine, bucket);
+    this.#begunBuckets.add(bucket);
+  }
+}
+
+function isLarge({ size }: ValueStep): boolean {
+  return size > VALUE_BYTES_MAX;
+}
+
+function isWrite(prepared: Write | Result): prepared is Write {
+  return typeof prepared === 'object' && 'entry' in prepared;
+}
+
+function resultOf({ before, isSibling }: WriteEntry): Result {
+  return before === undefined || isSibling === true ? 'added' : 'changed';
+}
