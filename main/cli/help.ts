@@ -198,7 +198,21 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
   import: {
     words: 'DIR|FILE|-',
     does: 'write a folder, an archive, a spreadsheet or a backup',
-    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled', 'amounts', 'prefix', 'fallback', 'undo'],
+    options: [
+      'file',
+      'dry-run',
+      'bring-back',
+      'type',
+      'bucket',
+      'key',
+      'sheet',
+      'header-row',
+      'respelled',
+      'amounts',
+      'prefix',
+      'fallback',
+      'undo',
+    ],
     more: `A folder, a zip, a Word document or an export of Notion, Evernote, Joplin or Keep needs a bucket.
 Paths become keys, below --prefix if it is given. Ctrl-C stops, and --undo takes the import back:
   ringleaf import ~/Vault --bucket notes --dry-run

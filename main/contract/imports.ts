@@ -28,8 +28,15 @@ export interface FileImportCalls {
     readonly id: string;
     readonly files: readonly { readonly path: string; readonly bytes: string; readonly modifiedMs?: number }[];
   }) => Record<string, never>;
-  /** Starts reading the files. The state becomes `reading`, then `preview`. Nothing is written. */
-  previewFileImport: (params: { readonly id: string }) => FileImport;
+  /**
+   * Starts reading the files. The state becomes `reading`, then `preview`. Nothing is written. `bucket` and `prefix`
+   * change the destination, so that another one can be previewed without a second upload.
+   */
+  previewFileImport: (params: {
+    readonly id: string;
+    readonly bucket?: string;
+    readonly prefix?: string;
+  }) => FileImport;
   /** Starts writing, or continues a stopped import. It goes on without its client, and after a restart. */
   runFileImport: (params: { readonly id: string }) => FileImport;
   /** Returns at the next change of state, or with the progress within a second. */
@@ -86,8 +93,10 @@ export interface FileImport {
 }
 
 /** The result of importing an archive or a document. */
-export interface FileImportReport
-  extends Pick<FileImport, 'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'failures' | 'failed'> {
+export interface FileImportReport extends Pick<
+  FileImport,
+  'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'failures' | 'failed'
+> {
   /** Names the import for an undo. Absent in a dry run. */
   readonly id?: string;
   readonly dryRun: boolean;

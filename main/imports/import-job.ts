@@ -77,7 +77,12 @@ export class ImportJob {
         await this.#fail(error);
         throw error;
       });
-      const upload = { path, onDisk, size: size + added, modifiedMs: modifiedMs ?? this.#uploads.get(path)?.modifiedMs };
+      const upload = {
+        path,
+        onDisk,
+        size: size + added,
+        modifiedMs: modifiedMs ?? this.#uploads.get(path)?.modifiedMs,
+      };
       this.#uploads.set(path, upload);
       this.usedMs = performance.now();
       return upload;
@@ -85,9 +90,12 @@ export class ImportJob {
   }
 
   /** A further preview reads the files again, because links between buckets depend on the destination. */
-  preview(target: Partial<Pick<FileImport, 'bucket' | 'prefix'>> = {}): void {
+  preview({
+    bucket = this.info.bucket,
+    prefix = this.info.prefix,
+  }: Partial<Pick<FileImport, 'bucket' | 'prefix'>> = {}): void {
     this.#expect(['open', 'preview']);
-    this.#start({ state: 'reading', ...target, total: 0, ...NO_TALLY }, async (signal) => {
+    this.#start({ state: 'reading', bucket, prefix: asFolder(prefix), total: 0, ...NO_TALLY }, async (signal) => {
       await this.#read(signal);
       await this.#runPlan(signal, true);
       this.#set({ state: 'preview' });
@@ -270,4 +278,9 @@ export class ImportJob {
       this.#team.log('warn', 'The files of an import could not be deleted.', { err: error }),
     );
   }
+}
+
+/** A prefix names a folder. */
+export function asFolder(prefix: string): string {
+  return prefix === '' || prefix.endsWith('/') ? prefix : `${prefix}/`;
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ApiError } from '../contract/api-error.ts';
 import type { FileImport } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
-import { ImportJob } from './import-job.ts';
+import { asFolder, ImportJob } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
 import { loadRecord } from './record.ts';
 import { isRunning } from './report.ts';
@@ -121,8 +121,4 @@ export class Imports {
       if (at >= KEPT_MAX || Date.now() - job.startedAt > UNDO_MS) void this.#forget(job);
       else if (isIdle(job)) void job.dropScratch();
   }
-}
-
-function asFolder(prefix: string): string {
-  return prefix === '' || prefix.endsWith('/') ? prefix : `${prefix}/`;
 }

@@ -86,7 +86,8 @@ export class PlanWriter {
   async #addValue(item: ValueItem): Promise<void> {
     const name = this.#nameOf(item);
     const id = `${name?.bucket}\0${name?.key}`;
-    if (name === undefined || (this.#keys.has(id) && item.isSibling !== true)) return this.leaveOut({ name: item.key, reason: 'name' });
+    if (name === undefined || (this.#keys.has(id) && item.isSibling !== true))
+      return this.leaveOut({ name: item.key, reason: 'name' });
     const file = fileOf(item);
     if (file.size > FILE_BYTES_MAX) return this.leaveOut({ name: item.key, reason: 'size' });
     let kept: Pick<ValueStep, 'size' | 'content'>;
@@ -101,7 +102,14 @@ export class PlanWriter {
     this.#keys.add(id);
     if (!isSibling) this.#counts[categoryOf(contentType)] += 1;
     this.#counts.bytes += kept.size;
-    await this.#write({ kind: 'value', at: this.#steps, ...name, contentType, ...kept, ...(isSibling && { isSibling }) });
+    await this.#write({
+      kind: 'value',
+      at: this.#steps,
+      ...name,
+      contentType,
+      ...kept,
+      ...(isSibling && { isSibling }),
+    });
   }
 
   /** Returns `undefined` if the key or the bucket is invalid. */
@@ -146,7 +154,7 @@ export class PlanWriter {
 
   async #put(fd: number, bytes: Uint8Array, position: number): Promise<void> {
     await this.#scratch.reserve(bytes.length);
-    for (let at = 0; at < bytes.length; ) at += writeSync(fd, bytes, at, bytes.length - at, position + at);
+    for (let at = 0; at < bytes.length;) at += writeSync(fd, bytes, at, bytes.length - at, position + at);
   }
 }
 

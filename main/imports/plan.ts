@@ -32,7 +32,9 @@ export interface TableStep extends TableItem {
   readonly at: number;
 }
 
-export type PlanSummary = Required<Pick<FileImport, 'app' | 'total' | 'counts' | 'tables' | 'leftOut' | 'leftOutCounts'>>;
+export type PlanSummary = Required<
+  Pick<FileImport, 'app' | 'total' | 'counts' | 'tables' | 'leftOut' | 'leftOutCounts'>
+>;
 
 export const PLAN_FILE = 'plan.jsonl';
 export const CONTENT_FILE = 'content';
@@ -80,7 +82,10 @@ export class Plan {
     if (bytesRead < buffer.length) throw new Error('The content of an import is truncated.');
     // Each value is copied, so that the store's cache does not retain the whole buffer.
     return new Map(
-      placed.map(({ step, offset }) => [step, Buffer.from(buffer.subarray(offset - start, offset - start + step.size))]),
+      placed.map(({ step, offset }) => [
+        step,
+        Buffer.from(buffer.subarray(offset - start, offset - start + step.size)),
+      ]),
     );
   }
 

@@ -140,9 +140,15 @@ class Run {
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
     const [old] = live;
     if (dryRun) return old === undefined || isSibling ? 'added' : 'changed';
-    const version = bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
+    const version =
+      bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
     const entry: WriteEntry = {
-      kind: 'write', at, bucket, key, hash: hashOfVersion(version), dots,
+      kind: 'write',
+      at,
+      bucket,
+      key,
+      hash: hashOfVersion(version),
+      dots,
       ...(isSibling && { isSibling }),
       ...(old && { before: { value: Buffer.from(old.value).toString('base64'), contentType: old.contentType } }),
     };

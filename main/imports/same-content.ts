@@ -24,7 +24,7 @@ export async function isSameContent(
 async function matchesParts(chunks: AsyncIterable<Buffer> | Iterable<Buffer>, { parts }: Manifest): Promise<boolean> {
   let [index, filled, hash] = [0, 0, createHash('sha256')];
   for await (const chunk of chunks)
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const part = parts[index];
       if (part === undefined) return false;
       const piece = chunk.subarray(at, at + part.size - filled);

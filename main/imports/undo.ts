@@ -50,7 +50,8 @@ async function revert(keys: BulkAccess, entry: WriteEntry, further: readonly str
   const { siblings, context } = await keys.read({ bucket, key });
   const earlier = { value: before && Buffer.from(before.value, 'base64'), contentType: before?.contentType ?? '' };
   const live = siblings.filter(isLive).map(hashOfVersion);
-  const holdsOnly = (hashes: readonly string[]): boolean => live.length > 0 && live.every((one) => hashes.includes(one));
+  const holdsOnly = (hashes: readonly string[]): boolean =>
+    live.length > 0 && live.every((one) => hashes.includes(one));
   const isGone = live.length === 0 && !siblings.some(isDeparture);
   // The write was never made, or an earlier undo has reverted it.
   if (dotsOf(siblings) === dots || (before === undefined ? isGone : holdsOnly([hashOfVersion(earlier)])))

@@ -67,7 +67,13 @@ export async function listTar({ name, onDisk, onProgress }: Archive): Promise<re
   pipeline(input, tar, () => undefined);
   try {
     for await (const entry of tar) {
-      const { name: path, type, size = 0, mtime, byteOffset } = entry.header;
+      const {
+        name: path,
+        type,
+        size = 0,
+        mtime,
+        byteOffset,
+      } = entry.header as typeof entry.header & { byteOffset: number };
       entry.resume();
       if (type === 'file' || type === 'contiguous-file') {
         const chunks = () => streamed(rangeOf(source, byteOffset, size));

@@ -6,9 +6,7 @@ import type { SourceFile } from '../reader.ts';
 import { openBytes } from './disk-bytes.ts';
 
 /** A path as its folder or archive spells it, with `/` between segments. */
-export type Entry =
-  | FileEntry
-  | { readonly path: string; readonly leftOut: 'system' | 'link' | 'unsupported' };
+export type Entry = FileEntry | { readonly path: string; readonly leftOut: 'system' | 'link' | 'unsupported' };
 
 export interface FileEntry extends SourceFile {
   /** The absolute path, unless the file is inside an archive. */

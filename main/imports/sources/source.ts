@@ -40,7 +40,9 @@ const ZIP_NAME = /\.zip$/i;
 /** @throws ApiError `BAD_REQUEST` or `VALUE_TOO_LARGE`, with the cause. */
 export async function listSource(given: Given, ports: Ports): Promise<Listing> {
   if ('uploads' in given) {
-    const entries = given.uploads.map(({ path, onDisk, size, modifiedMs }) => diskEntry(path, onDisk, size, modifiedMs));
+    const entries = given.uploads.map(({ path, onDisk, size, modifiedMs }) =>
+      diskEntry(path, onDisk, size, modifiedMs),
+    );
     return checked((await opened(entries, ports)) ?? entries);
   }
   const entries: Entry[] = [];

@@ -28,7 +28,10 @@ export async function importBody(
   let job: ImportJob | undefined;
   try {
     job = imports.create(target);
-    const { onDisk } = await job.upload(name.replaceAll('/', '-'), Buffer.isBuffer(body) ? [body] : recognized(body, notSheet));
+    const { onDisk } = await job.upload(
+      name.replaceAll('/', '-'),
+      Buffer.isBuffer(body) ? [body] : recognized(body, notSheet),
+    );
     if ((await formatOfFile(onDisk)) === 'other') throw notSheet;
     imports.checkRoom();
     job[dryRun ? 'preview' : 'run']();

@@ -55,8 +55,11 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
           ...SPREADSHEET,
           'text/tab-separated-values': 'text',
           'application/vnd.oasis.opendocument.spreadsheet': 'bytes',
+          'application/octet-stream': 'bytes',
         },
-        responses: { 200: { description: 'The report, also if some rows or files failed.', content: json('bucketImport') } },
+        responses: {
+          200: { description: 'The report, also if some rows or files failed.', content: json('bucketImport') },
+        },
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
