@@ -77,22 +77,22 @@ export function overlap(entries: readonly ZipEntry[]): boolean {
 
 /** Streams an entry, and fails as soon as it exceeds its declared size. @throws ZipError */
 export async function* unpack(source: ByteSource, entry: ZipEntry): AsyncGenerator<Buffer, void> {
-  const wrongSize = (): ZipError => new ZipError('size', `its size is not ${entry.uncompressedSize} bytes`);
+  const wrongSize = (amount: 'many' | 'few'): ZipError => new ZipError('size', `it has too ${amount} bytes`);
   let [size, checksum] = [0, 0];
   try {
     for await (const chunk of decompressed(source, entry)) {
       size += chunk.length;
-      if (size > entry.uncompressedSize) throw wrongSize();
+      if (size > entry.uncompressedSize) throw wrongSize('many');
       checksum = crc32(chunk, checksum);
       yield chunk;
     }
   } catch (error) {
     if (error instanceof ZipError) throw error;
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
-      ? wrongSize()
+      ? wrongSize('many')
       : new ZipError('data', messageOf(error));
   }
-  if (size < entry.uncompressedSize) throw wrongSize();
+  if (size < entry.uncompressedSize) throw wrongSize('few');
   // A writer that computes no checksum leaves zero.
   if (entry.crc32 !== 0 && checksum !== entry.crc32) throw new ZipError('checksum', 'its checksum is wrong');
 }

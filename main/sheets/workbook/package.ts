@@ -5,21 +5,18 @@
  */
 import { posix } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
-import { crc32 } from 'node:zlib';
 import { Parser } from 'htmlparser2';
-import { fromBufferPromise, type Entry, type ZipFile } from 'yauzl';
 import { ApiError } from '../../contract/api-error.ts';
+import { BOMB, bufferSource, isBomb, unpack, zipEntries, ZipError } from '../../formats/zip.ts';
+import type { ByteSource, ZipEntry } from '../../formats/zip.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 
 const MIB = 1024 ** 2;
 const INFLATED_BYTES_MAX = 512 * MIB;
-/** Worksheets compress up to about 50 times. A large part far beyond that is a decompression bomb. */
-const BOMB = { bytes: 64 * MIB, ratio: 200 } as const;
 /** The parser buffers a tag or a text until it ends. */
 const TOKEN_BYTES_MAX = 16 * MIB;
 const DEPTH_MAX = 256;
-const END_RECORD = { signature: 'PK\x05\x06', bytes: 22, commentLengthAt: 20 } as const;
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
@@ -48,11 +45,11 @@ export function damaged(cause: Phrase): ApiError {
 }
 
 export class Package {
-  readonly #zip: ZipFile;
-  readonly #entries: ReadonlyMap<string, Entry>;
+  readonly #zip: ByteSource;
+  readonly #entries: ReadonlyMap<string, ZipEntry>;
   #inflatedBytes = 0;
 
-  private constructor(zip: ZipFile, entries: ReadonlyMap<string, Entry>) {
+  private constructor(zip: ByteSource, entries: ReadonlyMap<string, ZipEntry>) {
     this.#zip = zip;
     this.#entries = entries;
   }
@@ -60,11 +57,9 @@ export class Package {
   /** @throws ApiError `BAD_REQUEST` if the archive is damaged. */
   static async open(bytes: Uint8Array): Promise<Package> {
     try {
-      const archive = withoutTrailingBytes(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
-      // Decoding would refuse names with a leading slash, which some programs write.
-      const zip = await fromBufferPromise(archive, { decodeStrings: false });
-      const entries = new Map<string, Entry>();
-      for await (const entry of zip.eachEntry()) entries.set(normalized(entry.fileNameRaw.toString()), entry);
+      const zip = bufferSource(bytes);
+      const entries = new Map<string, ZipEntry>();
+      for await (const entry of zipEntries(zip)) entries.set(normalized(entry.fileNameRaw.toString()), entry);
       return new Package(zip, entries);
     } catch {
       throw damaged(t.phrase('causeZip'));
@@ -109,7 +104,7 @@ export class Package {
     if (entry === undefined) throw damaged(t.phrase('causePartMissing', { part }));
     if (entry.isEncrypted()) throw new ApiError('BAD_REQUEST', t.phrase('protected'));
     const { compressedSize, uncompressedSize } = entry;
-    if (uncompressedSize > BOMB.bytes && uncompressedSize > BOMB.ratio * compressedSize) {
+    if (isBomb(uncompressedSize, compressedSize)) {
       throw new ApiError(
         'VALUE_TOO_LARGE',
         t.phrase('compressionBomb', { part, mib: String(Math.round(uncompressedSize / MIB)), ratio: BOMB.ratio }),
@@ -117,19 +112,16 @@ export class Package {
     }
     if (this.#inflatedBytes + uncompressedSize > INFLATED_BYTES_MAX)
       throw new ApiError('VALUE_TOO_LARGE', t.phrase('unpackedTooLarge', { mib: INFLATED_BYTES_MAX / MIB }));
-    let checksum = 0;
     try {
-      // The stream fails as soon as it exceeds the declared size.
-      for await (const chunk of (await this.#zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
+      for await (const chunk of unpack(this.#zip, entry)) {
         this.#inflatedBytes += chunk.length;
-        checksum = crc32(chunk, checksum);
         yield chunk;
       }
     } catch (error) {
-      throw damaged(t.phrase('causeInflate', { part, reason: error instanceof Error ? error.message : String(error) }));
+      if (!(error instanceof ZipError)) throw error;
+      if (error.reason === 'checksum') throw damaged(t.phrase('causeChecksum', { part }));
+      throw damaged(t.phrase('causeInflate', { part, reason: error.message }));
     }
-    // A writer that computes no checksum leaves zero.
-    if (entry.crc32 !== 0 && checksum !== entry.crc32) throw damaged(t.phrase('causeChecksum', { part }));
   }
 }
 
@@ -203,14 +195,6 @@ function encodingOf([first, second]: Buffer): string {
 /** Part names are case-insensitive, and may be percent-encoded. */
 function normalized(part: string): string {
   return percentDecoded(part).replaceAll('\\', '/').replace(/^\//, '').toLowerCase();
-}
-
-/** Web applications often append a line break or a page to a download. */
-function withoutTrailingBytes(archive: Buffer): Buffer {
-  const at = archive.lastIndexOf(END_RECORD.signature);
-  return at === -1
-    ? archive
-    : archive.subarray(0, at + END_RECORD.bytes + archive.readUInt16LE(at + END_RECORD.commentLengthAt));
 }
 
 /** The `r:id` of an element, whatever prefix the part gives to that namespace. */
