@@ -8,6 +8,8 @@ import type { Page, Property, Targets } from './page.ts';
 const TARGET = /\]\((\S{1,2000})/g;
 const ENDS_MAX = 20;
 const CALLOUT = /^([ \t]*)<aside>[ \t]*$/;
+/** Each level adds a marker to every line, so deeper callouts are not marked. */
+const CALLOUT_DEPTH_MAX = 8;
 const ICON = /<img src="[^"]*" alt="[^"]*" width="40px" \/> ?/;
 
 export function markdownPage(source: string): Page {
@@ -64,10 +66,9 @@ function withCallouts(body: string): string {
   const open: number[] = [];
   const marked = mapProse(body, (line) => (/^[ \t]*<\/?aside>[ \t]*$/.test(line) ? `\0${line}` : line));
   const quoted = (line: string): string =>
-    open.reduceRight(
-      (text, indent) => `${' '.repeat(indent)}> ${text.replace(new RegExp(`^ {0,${indent}}`), '')}`,
-      line,
-    );
+    open
+      .slice(0, CALLOUT_DEPTH_MAX)
+      .reduceRight((text, indent) => `${' '.repeat(indent)}> ${text.replace(new RegExp(`^ {0,${indent}}`), '')}`, line);
   const lines: string[] = [];
   for (const line of marked.split('\n')) {
     const indent = line.startsWith('\0') ? CALLOUT.exec(line.slice(1))?.[1] : undefined;
