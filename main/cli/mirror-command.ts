@@ -1,0 +1,54 @@
+/** The command that keeps a folder on disk in step with a bucket. The member does the work. */
+import { resolve } from 'node:path';
+import type { Mirror, Result } from '../contract/index.ts';
+import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { at } from './member-client.ts';
+import { showName, table } from './table.ts';
+
+export async function mirror(call: Invocation): Promise<ExitCode> {
+  const [bucket, dir] = call.words;
+  const [isStop, answer] = [call.given.includes('stop'), call.option('answer')];
+  if ([dir !== undefined, isStop, answer !== undefined].filter(Boolean).length > 1)
+    throw new CliError(1, 'give only one of DIR, --stop and --answer');
+  if (dir === '') throw new CliError(1, 'DIR is empty');
+  if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
+  const path = at('buckets', call.word(0, 'BUCKET'), 'mirror');
+  if (isStop) {
+    await call.client.json({ method: 'DELETE', path });
+    if (call.json) call.out('{}\n');
+    return 0;
+  }
+  const headers = { 'content-type': 'application/json' };
+  const found = (await call.client.json(
+    dir === undefined
+      ? { method: 'POST', path: `${path}/answer`, headers, body: JSON.stringify({ answer }) }
+      : { method: 'PUT', path, headers, body: JSON.stringify({ dir: resolve(dir) }) },
+  )) as Mirror;
+  call.out(`${call.json ? JSON.stringify(found) : `${found.state}: ${found.files} files in ${found.dir}`}\n`);
+  warn(call, found);
+  if (found.error !== undefined) return exitCodeOf(found.error.code);
+  return found.question === undefined ? 0 : exitCodeOf('CHANGED_MEANWHILE');
+}
+
+async function list(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
+  const all = (await call.client.json({ path: at('mirrors') })) as Result<'mirrors'>;
+  const mirrors = all.mirrors.filter((one) => bucket === undefined || one.bucket === bucket.normalize());
+  if (bucket !== undefined && mirrors.length === 0)
+    throw new CliError(exitCodeOf('NOT_FOUND'), `${showName(bucket)} has no mirror`);
+  const rows = mirrors.map((one) => [showName(one.bucket), one.state, `${one.files}`, `${one.conflicts}`, one.dir]);
+  call.out(call.json ? `${JSON.stringify({ mirrors })}\n` : table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
+  for (const one of mirrors) warn(call, one);
+  return 0;
+}
+
+function warn(call: Invocation, { bucket, dir, error, question, problems, problemCount }: Mirror): void {
+  for (const { name, message } of problems) call.warn(`${showName(name || bucket)}: ${message}`);
+  if (problemCount > problems.length) call.warn(`${problemCount - problems.length} more are not in step`);
+  if (error !== undefined) call.warn(`${dir}: ${error.message}`);
+  if (question === undefined) return;
+  const cause = question.reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are gone from ${dir}`;
+  call.warn(
+    `${showName(bucket)} is paused: ${cause}. "--answer restore" brings the files back, and "--answer delete" deletes ${question.files} in the team too`,
+  );
+}

@@ -1,0 +1,23 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './mirror.ts';
+
+export default {
+  mirroring: {
+    notAbsolute: 'Geben Sie den vollständigen Pfad eines Ordners an.',
+    notAFolder: '{ $dir } ist kein Ordner und lässt sich nicht anlegen.',
+    dataFolder: 'Dieser Ordner enthält die Daten von Ringleaf oder gehört zu ihnen. Wählen Sie einen anderen.',
+    overlaps: 'Dieser Ordner überschneidet sich mit { $dir }, der bereits abgeglichen wird.',
+    hasOther: '„{ $bucket }“ wird bereits mit { $dir } abgeglichen. Beenden Sie das zuerst.',
+    none: '„{ $bucket }“ wird mit keinem Ordner auf diesem Computer abgeglichen.',
+    noQuestion: 'Es gibt keine offene Frage.',
+    lastWriterWins: 'In „{ $bucket }“ ersetzt das letzte Speichern alle anderen, sodass Änderungen verloren gehen könnten.',
+    notAFile: 'Verknüpfungen und Spezialdateien werden ausgelassen.',
+    strayCopy: 'Das ist eine Kopie aus einem früheren Konflikt. Benennen Sie sie um, damit das Team sie bekommt.',
+    nameTaken: 'Eine andere Datei hat im Team bereits diesen Namen. Benennen Sie eine von beiden um.',
+    unknownToTeam: 'Die erreichbaren Geräte haben diese Version nicht. Speichern Sie die Datei erneut, um sie hinzuzufügen.',
+    notReadable: 'Die Geräte, die das haben, sind offline.',
+    listIncomplete: 'Einige Dateien fehlen vielleicht, weil die Geräte, die sie haben, offline sind.',
+    noRoom: 'Auf dem Datenträger ist kein Platz für diese Datei.',
+    diskError: 'Der Datenträger meldet einen Fehler: { $reason }',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,20 @@
+import { translator } from '../i18n/translator.ts';
+
+export const t = translator('mirroring', {
+  notAbsolute: 'Give the full path of a folder.',
+  notAFolder: '{ $dir } is not a folder, and cannot be created.',
+  dataFolder: 'This folder contains the data of Ringleaf, or is a part of it. Choose another one.',
+  overlaps: 'This folder overlaps { $dir }, which is already kept in step.',
+  hasOther: '“{ $bucket }” is already kept in step with { $dir }. Stop that first.',
+  none: '“{ $bucket }” is not kept in step with a folder on this computer.',
+  noQuestion: 'There is no question to answer.',
+  lastWriterWins: 'In “{ $bucket }” the last save replaces all others, so changes could be lost.',
+  notAFile: 'Links and special files are left out.',
+  strayCopy: 'This is a copy from an earlier conflict. Rename it to add it to the team.',
+  nameTaken: 'Another file already has this name in the team. Rename one of them.',
+  unknownToTeam: 'The devices that are online do not have this version. Save the file again to add it.',
+  notReadable: 'The devices that have this are offline.',
+  listIncomplete: 'Some files may be missing, because the devices that have them are offline.',
+  noRoom: 'The disk has no room for this file.',
+  diskError: 'The disk reported an error: { $reason }',
+});
