@@ -15,6 +15,7 @@ import { ID_CALLS } from '../ids/calls.ts';
 import { IMPORT_CALLS, type ImportsHost } from '../imports/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../links/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../jobs/calls.ts';
+import { MIRROR_CALLS, type MirrorHost } from '../mirror/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../reminders/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
@@ -33,6 +34,7 @@ export type CallHost = BackupHost &
   ImportsHost &
   LinksHost &
   LocalHost &
+  MirrorHost &
   JobsHost &
   RecordsHost &
   RemindersHost &
@@ -52,6 +54,7 @@ const DECLARED = {
   ...JOB_CALLS,
   ...FILE_CALLS,
   ...EDITING_CALLS,
+  ...MIRROR_CALLS,
   ...LOCAL_CALLS,
   ...ID_CALLS,
   ...SEARCH_CALLS,

@@ -98,12 +98,14 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     if (stopEngine === undefined) return undefined;
     const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
     const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
+    const stopMirrors = backend.session.mirrors.onChange(() => handler({ type: 'mirrors' }));
     const stopDue = backend.session.reminders.onChange(() => handler({ type: 'due' }));
     const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
     const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
     return () => {
       stopSchemas?.();
       stopLocal();
+      stopMirrors();
       stopEngine();
       stopDue();
       stopTrash();

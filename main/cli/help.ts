@@ -87,6 +87,13 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   edits: { words: '', does: 'list the working copies on this device' },
   'edit-done': { words: 'BUCKET KEY', does: 'store the last save, and delete the working copy' },
   'keep-both': { words: 'BUCKET KEY DOT', does: 'keep the sibling DOT, and give each other one a key of its own' },
+  mirror: {
+    words: '[BUCKET [DIR]]',
+    does: 'keep a folder on disk in step with a bucket, or list such folders',
+    options: ['stop', 'answer'],
+    more: `The command returns after the first pass. The member goes on, also after a restart.
+If the folder or many of its files are gone, the mirror pauses until --answer decides.`,
+  },
   resolve: {
     words: 'BUCKET KEY [VALUE]',
     does: 'replace all siblings by one value',
@@ -273,6 +280,8 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   forget: ['', 'stop dialling this address, or stop keeping this'],
   words: ['', 'the six words by which people compare their devices'],
   list: ['', 'list the invites of this device'],
+  stop: ['', 'stop; the files and the keys stay'],
+  answer: ['WORD', 'restore brings missing files back; delete deletes them in the team too'],
   withdraw: ['ID', 'take an invite back'],
   name: ['N', 'what this device is called'],
   person: ['P', 'who works at it; "" for nobody'],

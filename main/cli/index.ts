@@ -41,6 +41,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   edits: async () => (await editing()).edits,
   'edit-done': async () => (await editing()).editDone,
   'keep-both': async () => (await editing()).keepBoth,
+  mirror: async () => (await import('./mirror-command.ts')).mirror,
   resolve: async () => (await keys()).resolve,
   history: async () => (await keys()).history,
   restore: async () => (await keys()).restore,

@@ -37,7 +37,9 @@ async function list(call: Invocation, bucket: string | undefined): Promise<ExitC
   if (bucket !== undefined && mirrors.length === 0)
     throw new CliError(exitCodeOf('NOT_FOUND'), `${showName(bucket)} has no mirror`);
   const rows = mirrors.map((one) => [showName(one.bucket), one.state, `${one.files}`, `${one.conflicts}`, one.dir]);
-  call.out(call.json ? `${JSON.stringify({ mirrors })}\n` : table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
+  call.out(
+    call.json ? `${JSON.stringify({ mirrors })}\n` : table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows),
+  );
   for (const one of mirrors) warn(call, one);
   return 0;
 }

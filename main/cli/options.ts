@@ -45,6 +45,8 @@ export const OPTIONS = {
   words: { type: 'boolean' },
   list: { type: 'boolean' },
   undo: { type: 'string' },
+  stop: { type: 'boolean' },
+  answer: { type: 'string' },
   withdraw: { type: 'string' },
   name: { type: 'string' },
   person: { type: 'string' },
@@ -67,6 +69,7 @@ export type OptionName = Exclude<
   | 'yes'
   | 'force'
   | 'forget'
+  | 'stop'
   | 'words'
   | 'list'
 >;

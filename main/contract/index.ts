@@ -15,6 +15,7 @@ import type { IdCalls } from './ids.ts';
 import type { FileImportCalls } from './imports.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
+import type { MirrorCalls } from './mirrors.ts';
 import type { Job, MoveCalls } from './moves.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { ReminderCalls } from './reminders.ts';
@@ -43,6 +44,7 @@ export type * from './imports.ts';
 export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
+export type * from './mirrors.ts';
 export type * from './moves.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
@@ -68,6 +70,7 @@ export type Calls = RecordCalls &
   MoveCalls &
   FileCalls &
   EditingCalls &
+  MirrorCalls &
   LocalCalls &
   IdCalls &
   SearchCalls &
@@ -110,6 +113,8 @@ export type ApiEvent =
     >)
   /** The result of `edits` changed. `failed` names the keys whose save has just failed. */
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
+  /** The result of `mirrors` changed. */
+  | { readonly type: 'mirrors' }
   /** The bucket's columns or views changed. */
   | { readonly type: 'schema'; readonly bucket: string }
   /** The results of `due` or `takeReminders` may have changed. Sent at most once a second. */

@@ -17,6 +17,8 @@ import { keepingFiles } from '../files/keeping-files.ts';
 import { IdUpdater } from '../ids/updater.ts';
 import { Imports } from '../imports/imports.ts';
 import { Jobs } from '../jobs/jobs.ts';
+import { Mirrors } from '../mirror/mirrors.ts';
+import { sharedFollowing } from '../engine/shared-following.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { LocalFiles } from '../files/local/local-files.ts';
@@ -61,6 +63,7 @@ export interface TeamSession extends TeamServices {
   readonly moves: MovePorts;
   readonly jobs: Jobs;
   readonly imports: Imports;
+  readonly mirrors: Mirrors;
   readonly counts: Counts;
   readonly reminders: Reminders;
   readonly emptyings: Emptyings;
@@ -155,9 +158,10 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   };
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
+  const newFollower = sharedFollowing(membership.ownership);
   const local = await LocalFiles.open({
     engine,
-    ownership: membership.ownership,
+    ownership: newFollower(),
     store,
     dataDir,
     team: charter.team,
@@ -185,6 +189,18 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   await jobs.resume();
   const importTeam = { id: charter.team.id, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, network?.online ?? Promise.resolve());
+  const mirrors = new Mirrors({
+    engine,
+    ownership: newFollower(),
+    portsOf,
+    files,
+    jobs,
+    merge: (name) => merging.merge(name),
+    store,
+    team: charter.team.id,
+    dataDir,
+    log: init.log,
+  });
   const collector = new Collector({
     engine,
     parts: files.parts,
@@ -270,6 +286,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     moves,
     jobs,
     imports,
+    mirrors,
     collector,
     emptyings,
     counts,
@@ -288,6 +305,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       level.stop();
       jobs.close();
       await imports.close(engine.standing().status === 'left');
+      await mirrors.stop();
       counts.stop();
       reminders.stop();
       ids.stop();

@@ -54,7 +54,9 @@ export async function deleteMissing(
     if (next !== heir) changes.push({ drop: others.map(({ path }) => path), set: [next] });
     if (survivor === undefined && !unstored.isWaiting(next.path)) deleted.push(next);
   }
-  const unasked = deleted.filter(({ path }) => !approved.has(path)).map(({ key }) => ({ key, at: team.moves.wallMs() }));
+  const unasked = deleted
+    .filter(({ path }) => !approved.has(path))
+    .map(({ key }) => ({ key, at: team.moves.wallMs() }));
   const earlier = recentDeletions(space).filter(({ key }) => !unasked.some((one) => one.key === key));
   if (unasked.length > 0) changes.push({ settings: { ...ledger.settings, deleted: [...earlier, ...unasked] } });
   await ledger.commit(...changes);

@@ -27,7 +27,11 @@ export async function compareListing(space: Workspace): Promise<Listing> {
     for (const row of page.entries) {
       const entries = ledger.of(row.key);
       unlisted.delete(row.key);
-      if (entries.length === 0 ? row.live > 0 : row.siblings > 1 || entries.length > 1 || entries[0]?.listed !== hashOfRow(row))
+      if (
+        entries.length === 0
+          ? row.live > 0
+          : row.siblings > 1 || entries.length > 1 || entries[0]?.listed !== hashOfRow(row)
+      )
         rows.set(row.key, row);
     }
   }

@@ -34,7 +34,7 @@ export function nodeDisk(root: string, signal: AbortSignal): Disk {
       // The path may have become a link or a pipe since the scan.
       const file = await open(at(path), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
       try {
-        for (let position = start; position < end; ) {
+        for (let position = start; position < end;) {
           signal.throwIfAborted();
           const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - position));
           const { bytesRead } = await file.read(chunk, 0, chunk.length, position);

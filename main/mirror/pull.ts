@@ -1,8 +1,9 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
 import { covers, type IndexEntry, type ReadOutcome } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { dotOf, covering } from '../moves/marks.ts';
-import { movedTo } from '../moves/trail.ts';
+import { arrivalsIn, byRank, covering, dotOf } from '../moves/marks.ts';
+import { findMove, movedTo } from '../moves/trail.ts';
+import { t as errors } from '../shared/messages/errors.ts';
 import { t } from '../shared/messages/mirror.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
@@ -66,6 +67,9 @@ async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<
   const row = pulling.rows.get(key);
   if (read.siblings.length === 0 && (read.away !== undefined || (row?.live ?? 0) > 0))
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('notReadable'));
+  // A move writes its new key first. Waiting once for the old key's deletion lets the file be renamed.
+  if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
+    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
   const shown = shownIn(read);
   if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
   const swaps: Staged[] = [];
@@ -77,7 +81,11 @@ async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<
 async function planFiles(
   space: Workspace,
   key: string,
-  { read, shown, listed }: { readonly read: ReadOutcome; readonly shown: readonly Shown[]; readonly listed?: string | undefined },
+  {
+    read,
+    shown,
+    listed,
+  }: { readonly read: ReadOutcome; readonly shown: readonly Shown[]; readonly listed?: string | undefined },
   names: () => Names,
 ): Promise<Plan> {
   const entries = space.ledger.of(key);
@@ -97,7 +105,8 @@ async function planFiles(
       if (!isSame || (listed !== undefined && listed !== old.listed)) plan.kept.push(entry);
       continue;
     }
-    const path = at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
+    const path =
+      at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
     plan.swaps.push(await stage(space, first, { ...origin, key, path, role }, old));
   }
   for (const old of unused) plan.swaps.push({ name: space.newId(), old });
@@ -124,8 +133,19 @@ async function planRename(space: Workspace, old: Entry, read: ReadOutcome, pulli
   if (arrival === undefined || ledger.of(to.key).length > 0 || pulling.busy.has(to.key)) return false;
   pulling.busy.add(to.key);
   space.changed.add(to.key);
+  space.unfetched.delete(to.key);
   const next = { ...arrival, path: pulling.names().claim(to.key, old.contentType) };
   return { name: space.newId(), old, next, modified: tree.found.get(old.path)?.modified ?? '' };
+}
+
+async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: ReadOutcome): Promise<boolean> {
+  const arrived = siblings.find((one) => isVersion(one) && one.origin === 'moved');
+  const [arrival] = arrived === undefined ? [] : arrivalsIn(arrived.past).toSorted(byRank);
+  const from = arrival && (await findMove(team.moves, arrival))?.from;
+  return (
+    from?.bucket === bucket &&
+    ledger.of(from.key).some(({ base }) => base === hashOfBytes(arrived?.value ?? Buffer.of()))
+  );
 }
 
 /** The entry of a file under the key that it has moved to. `undefined` if the move took another version. */

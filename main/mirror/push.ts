@@ -126,9 +126,12 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
 
   const read = await readIfReachable(space, key);
   const same: Version[] = [];
-  for (const version of read?.siblings.filter(isVersion) ?? []) if (await holds(disk, file, version)) same.push(version);
+  for (const version of read?.siblings.filter(isVersion) ?? [])
+    if (await holds(disk, file, version)) same.push(version);
   const seen = seenBy(bucket, entry);
-  const isReplacing = read?.siblings.some((one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot));
+  const isReplacing = read?.siblings.some(
+    (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),
+  );
   if (read !== undefined && same[0] !== undefined && isReplacing !== true && !isBehind(bucket, entry, read))
     return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
 
@@ -181,5 +184,7 @@ function readIfReachable({ bucket, team }: Workspace, key: string): Promise<Read
 }
 
 function typeOfContent(bytes: Buffer | undefined): string {
-  return bytes !== undefined && isUtf8(bytes) && !bytes.includes(0) ? 'text/plain; charset=utf-8' : 'application/octet-stream';
+  return bytes !== undefined && isUtf8(bytes) && !bytes.includes(0)
+    ? 'text/plain; charset=utf-8'
+    : 'application/octet-stream';
 }

@@ -42,7 +42,8 @@ export async function findRenames(
 
 /** Gives an entry its new path. `undefined` if another file has the new key. */
 export function renamed({ ledger }: Workspace, names: Names, entry: Entry, path: string): Change | undefined {
-  const key = entry.role === 'main' ? names.keyAfterRename({ ...entry, key: entry.movesTo ?? entry.key }, path) : entry.key;
+  const key =
+    entry.role === 'main' ? names.keyAfterRename({ ...entry, key: entry.movesTo ?? entry.key }, path) : entry.key;
   if (key !== entry.key && ledger.of(key).length > 0) return undefined;
   return { drop: [entry.path], set: [{ ...entry, path, movesTo: key === entry.key ? undefined : key }] };
 }

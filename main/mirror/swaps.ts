@@ -22,8 +22,10 @@ export interface Staged extends Swap {
 }
 
 interface Outcome {
-  readonly isAside: boolean;
-  readonly isPlaced: boolean;
+  isAside: boolean;
+  isPlaced: boolean;
+  /** A save took the path while it had no file. That save continues the old version. */
+  isOvertaken?: boolean;
 }
 
 const STAGED = 'new-';
@@ -62,7 +64,7 @@ export async function perform(space: Workspace, plans: ReadonlyMap<string, reado
   for (const [key, swaps] of plans) {
     let isOn = true;
     for (const swap of swaps) {
-      const outcome = { isAside: false, isPlaced: false };
+      const outcome: Outcome = { isAside: false, isPlaced: false };
       if (isOn) {
         await run(space, swap, outcome).catch((error: unknown) => space.unfetched.add(key, error));
         isOn = swap.next === undefined ? outcome.isAside : outcome.isPlaced;
@@ -81,7 +83,7 @@ export async function recoverSwaps(space: Workspace): Promise<void> {
   const changes: Change[] = [];
   for (const swap of swaps) {
     const { name, old, next } = swap;
-    // A file that was placed and then replaced counts as not placed. Its successor then merges from the older version.
+    // A file that was placed and then replaced counts as not placed. Its successor is then a new file.
     const isPlaced = next !== undefined && (await disk.stat(next.path))?.id === next.id;
     const isAside = (await disk.stat(pathIn(space, ASIDE + name))) !== undefined || (isPlaced && isRename(swap));
     changes.push(await changeOf(space, swap, { isAside, isPlaced }));
@@ -96,7 +98,7 @@ export async function removeStaged(space: Workspace): Promise<void> {
     if (name.startsWith(STAGED)) await space.disk.remove(pathIn(space, name));
 }
 
-async function run(space: Workspace, swap: Staged, outcome: { isAside: boolean; isPlaced: boolean }): Promise<void> {
+async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<void> {
   const { disk } = space;
   const { name, old, next } = swap;
   const aside = pathIn(space, ASIDE + name);
@@ -106,18 +108,17 @@ async function run(space: Workspace, swap: Staged, outcome: { isAside: boolean; 
     await disk.rename(old.path, aside);
     outcome.isAside = true;
   }
-  if (next !== undefined)
-    outcome.isPlaced = await disk.place(isRename(swap) ? aside : pathIn(space, STAGED + name), next.path);
+  if (next === undefined) return;
+  outcome.isPlaced = await disk.place(isRename(swap) ? aside : pathIn(space, STAGED + name), next.path);
+  outcome.isOvertaken = !outcome.isPlaced && next.path === old?.path;
 }
 
-async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced }: Outcome): Promise<Change> {
+async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isOvertaken }: Outcome): Promise<Change> {
   const { name, old, next, modified } = swap;
   const [drop, set]: [string[], Entry[]] = [[], []];
   if (old !== undefined) {
-    const stat = await look(space, old.path);
-    // A save that took the path in the gap continues the old version.
-    const isSaved = !isPlaced && stat?.kind === 'file';
-    if (isAside && !isSaved) drop.push(old.path);
+    await look(space, old.path);
+    if (isAside && isOvertaken !== true) drop.push(old.path);
     if (isAside && !(isPlaced && isRename(swap)))
       set.push({ ...old, path: pathIn(space, ASIDE + name), role: 'aside', stamp: '' });
   }

@@ -8,6 +8,7 @@ import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorProblem, MirrorQuestion } from '../contract/index.ts';
 import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { splitExtension } from '../formats/name-type.ts';
 import { t } from '../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent } from './deletions.ts';
 import { Ledger, type Change, type Entry } from './ledger.ts';
@@ -96,7 +97,10 @@ export class Sync {
   }
 
   hasFolder(path: string): boolean {
-    return this.#question?.reason !== 'folder-missing' && (path === '' || this.#space.tree.found.get(path)?.kind === 'folder');
+    return (
+      this.#question?.reason !== 'folder-missing' &&
+      (path === '' || this.#space.tree.found.get(path)?.kind === 'folder')
+    );
   }
 
   /** Without a path, the next pass scans everything. */
@@ -163,7 +167,8 @@ export class Sync {
     const drop: string[] = [];
     let { marker } = ledger.settings;
     const isOtherFolder = !(await hasMarker(space));
-    if (isOtherFolder !== (reason === 'folder-missing')) throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
+    if (isOtherFolder !== (reason === 'folder-missing'))
+      throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
     if (answer === 'restore') await undeleteRecent(space);
     // With the old marker, the old disk could return and pass its outdated files off as saves.
     if (isOtherFolder) await makeMarker(disk, (marker = space.newId()));
@@ -237,9 +242,9 @@ export class Sync {
       if (change === undefined) continue;
       if (entry.pending === undefined && this.#hasLasted(missedMs(entry), SETTLE_MS)) changes.push(change);
       else {
-reserved.add(path);
-waiting.add(entry);
-}
+        reserved.add(path);
+        waiting.add(entry);
+      }
     }
     await ledger.commit(...changes);
     if (changes.length > 0) this.#names = undefined;
@@ -255,7 +260,8 @@ waiting.add(entry);
     const isQuiet = !isMany && lasting.length === unapproved.length;
     const due = isQuiet ? gone : gone.filter(({ path }) => this.#approved.has(path));
     if (due.length > 0) await deleteMissing(space, due, this.#approved);
-    for (const { key } of due) if (ledger.of(key).every(({ path }) => !this.#missedMs.has(path))) this.#busy.delete(key);
+    for (const { key } of due)
+      if (ledger.of(key).every(({ path }) => !this.#missedMs.has(path))) this.#busy.delete(key);
     return reserved;
   }
 
@@ -285,11 +291,7 @@ waiting.add(entry);
       space,
       renames.filter((entry) => this.#isStored(entry)),
     );
-    for (const { path, key, movesTo = key } of renames) {
-      if (ledger.at(path) !== undefined) continue;
-      keys.add(movesTo);
-      this.#dueMs = 0;
-    }
+    if (renames.some(({ path }) => ledger.at(path)?.movesTo === undefined)) this.#dueMs = 0;
     for (const key of keys) if (ledger.of(key).length === 0) this.#busy.add(key);
   }
 
@@ -301,9 +303,14 @@ waiting.add(entry);
     const isListed = this.#listing?.rows.has(key) === true;
     if (isTemporary(path) && !isListed) return undefined;
     if (isCopyName(path) && !isListed) return this.#skip(path, 'strayCopy');
-    if (taken.has(key) || ledger.of(key).some(({ role }) => role === 'main')) return this.#skip(path, 'nameTaken');
-    taken.add(key);
-    return key;
+    // The key is about to become free.
+    if (ledger.of(key).some((entry) => entry.movesTo !== undefined || this.#missedMs.has(entry.path))) return undefined;
+    const [stem, extension] = splitExtension(key);
+    let free = key;
+    for (let number = 2; taken.has(free) || ledger.of(free).some(({ role }) => role === 'main'); number += 1)
+      free = `${stem} (${number})${extension}`;
+    taken.add(free);
+    return free;
   }
 
   async #isReady(entry: Entry, { sinceMs, size }: Found): Promise<boolean> {
@@ -408,7 +415,7 @@ waiting.add(entry);
     return (this.#names ??= new Names(this.#space.ledger.entries, this.#space.tree.found));
   }
 
-  #skip(path: string, reason: 'notAFile' | 'strayCopy' | 'nameTaken'): undefined {
+  #skip(path: string, reason: 'notAFile' | 'strayCopy'): undefined {
     this.#skipped.set(path, new ApiError('BAD_REQUEST', t.phrase(reason)));
     return undefined;
   }

@@ -271,6 +271,15 @@ test('DM-161 responses fit the document: search, links and moves', TIMEOUT, asyn
   await send('POST /v1/move', { body: { from: place('x'.repeat(70_000)), to: place('y') }, status: 413 });
 });
 
+test('DM-161 responses fit the document: mirrors', TIMEOUT, async () => {
+  const [path, folder] = ['/v1/buckets/mirrored/mirror', join(dir, 'mirrored')];
+  await send(`PUT ${path}`, { body: { dir: folder } });
+  await removeDir(folder);
+  await until('the mirror pauses', async () => (await json('GET /v1/mirrors')).mirrors[0].state === 'paused');
+  await send(`POST ${path}/answer`, { body: { answer: 'restore' } });
+  await send(`DELETE ${path}`);
+});
+
 test('DM-161 responses fit the document: files', TIMEOUT, async () => {
   const file = { body: randomBytes(1_200_000), headers: { 'content-type': 'application/octet-stream' } };
   await send(`PUT ${FILE}?upload=one`, file);

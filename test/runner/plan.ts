@@ -46,6 +46,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
       'test/unit/main/backup/daily/daily-backups.test.ts',
+      'test/property/mirror-laws.test.ts',
       'test/unit/main/cli/cli.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/exports/zip.test.ts',
@@ -77,6 +78,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/exports.test.ts',
       'test/cluster/file-text.test.ts',
       'test/cluster/local-copies.test.ts',
+      'test/cluster/mirror.test.ts',
       'test/cluster/old-backup.test.ts',
       'test/cluster/ring-change.test.ts',
     ],

@@ -10,11 +10,12 @@ export default {
     hasOther: '„{ $bucket }“ wird bereits mit { $dir } abgeglichen. Beenden Sie das zuerst.',
     none: '„{ $bucket }“ wird mit keinem Ordner auf diesem Computer abgeglichen.',
     noQuestion: 'Es gibt keine offene Frage.',
-    lastWriterWins: 'In „{ $bucket }“ ersetzt das letzte Speichern alle anderen, sodass Änderungen verloren gehen könnten.',
+    lastWriterWins:
+      'In „{ $bucket }“ ersetzt das letzte Speichern alle anderen, sodass Änderungen verloren gehen könnten.',
     notAFile: 'Verknüpfungen und Spezialdateien werden ausgelassen.',
     strayCopy: 'Das ist eine Kopie aus einem früheren Konflikt. Benennen Sie sie um, damit das Team sie bekommt.',
-    nameTaken: 'Eine andere Datei hat im Team bereits diesen Namen. Benennen Sie eine von beiden um.',
-    unknownToTeam: 'Die erreichbaren Geräte haben diese Version nicht. Speichern Sie die Datei erneut, um sie hinzuzufügen.',
+    unknownToTeam:
+      'Die erreichbaren Geräte haben diese Version nicht. Speichern Sie die Datei erneut, um sie hinzuzufügen.',
     notReadable: 'Die Geräte, die das haben, sind offline.',
     listIncomplete: 'Einige Dateien fehlen vielleicht, weil die Geräte, die sie haben, offline sind.',
     noRoom: 'Auf dem Datenträger ist kein Platz für diese Datei.',

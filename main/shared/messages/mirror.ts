@@ -11,7 +11,6 @@ export const t = translator('mirroring', {
   lastWriterWins: 'In “{ $bucket }” the last save replaces all others, so changes could be lost.',
   notAFile: 'Links and special files are left out.',
   strayCopy: 'This is a copy from an earlier conflict. Rename it to add it to the team.',
-  nameTaken: 'Another file already has this name in the team. Rename one of them.',
   unknownToTeam: 'The devices that are online do not have this version. Save the file again to add it.',
   notReadable: 'The devices that have this are offline.',
   listIncomplete: 'Some files may be missing, because the devices that have them are offline.',

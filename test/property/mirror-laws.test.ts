@@ -1,0 +1,158 @@
+/** Random work on a mirrored folder and in its team, with crashes and separations. `MIRROR_SEEDS=A-B` sets the seeds. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ApiError } from '../../main/contract/api-error.ts';
+import { isCopyName } from '../../main/mirror/names.ts';
+import { ASIDE_MS } from '../../main/mirror/sync.ts';
+import { covering } from '../../main/moves/marks.ts';
+import { moveKey } from '../../main/moves/move-key.ts';
+import { isLive } from '../../main/moves/writes.ts';
+import { BUCKET, FOLDER, textOf } from '../sim/moves/team.ts';
+import { SeededRandom } from '../sim/random.ts';
+import type { Inode } from '../unit/main/mirror/memory-disk.ts';
+import { Crash, Mirrored } from '../unit/main/mirror/mirrored.ts';
+
+const [FIRST = 1, LAST = FIRST] = (process.env['MIRROR_SEEDS'] ?? '1-25').split('-').map(Number);
+const PATHS = ['a.md', 'b.md', 'B.md', 'd/c.md', 'd/e.md'];
+/** The operations around which a crash or a save is most dangerous. */
+const CRITICAL = new Set(['rename', 'place', 'commit', 'write', 'after write', 'syncFolder', 'move', 'after move']);
+const QUIET_MS = ASIDE_MS + 5_000;
+
+/** Each save adds a paragraph that no other save has. */
+class Users {
+  readonly saved = new Set<string>();
+  /** The paragraphs that a user had in front of them when they deleted a file or a key. */
+  readonly deleted = new Set<string>();
+  readonly #mirrored: Mirrored;
+  readonly #random: SeededRandom;
+  #count = 0;
+  #open: Inode | undefined;
+  /** The texts before the mirror last moved a file aside. An editor that saves in that gap still has its text. */
+  beforeGap: Readonly<Record<string, string>> = {};
+
+  constructor(mirrored: Mirrored, random: SeededRandom) {
+    [this.#mirrored, this.#random] = [mirrored, random];
+  }
+
+  /** @param aim A path that the mirror is working on. */
+  onDisk(aim = ''): void {
+    const { disk } = this.#mirrored;
+    const random = this.#random;
+    const { texts } = disk;
+    const path = PATHS.includes(aim) || aim in texts ? aim : random.pick([...Object.keys(texts), ...PATHS]);
+    const text = texts[path];
+    const loaded = text ?? (path === aim ? this.beforeGap[path] : undefined);
+    const action = random.pick(['write', 'write', 'replace', 'replace', 'open', 'delete', 'rename']);
+    const free = random.pick(PATHS);
+    if (action === 'write') disk.write(path, this.#edited(loaded, this.saved));
+    else if (action === 'replace') disk.replace(path, this.#edited(loaded, this.saved));
+    else if (action === 'open') this.#open = disk.nodes.get(path);
+    else if (text !== undefined && action === 'rename' && !(free in texts)) disk.rename(path, free);
+    else if (text !== undefined && action === 'delete') {
+      for (const line of linesOf(text)) this.deleted.add(line);
+      disk.remove(path);
+    }
+  }
+
+  /** Writes to the file that was opened earlier, wherever the mirror has put it since. */
+  toOpenFile(): void {
+    const { disk } = this.#mirrored;
+    const inode = this.#open;
+    this.#open = undefined;
+    if (inode && [...disk.nodes.values()].includes(inode))
+      disk.writeTo(inode, this.#edited(inode.bytes.toString(), this.saved));
+  }
+
+  async inTeam(): Promise<void> {
+    const { ben } = this.#mirrored;
+    const random = this.#random;
+    const name = { bucket: BUCKET, key: random.pick(PATHS) };
+    const action = random.pick(['edit', 'edit', 'edit', 'resolve', 'delete', 'move']);
+    if (action === 'move') {
+      const key = random.pick(PATHS.filter((other) => other !== name.key));
+      return moveKey(ben, name, { bucket: BUCKET, key });
+    }
+    const { siblings } = await ben.keys.read(name);
+    const live = siblings.filter(isLive);
+    const seen = action === 'edit' && live.length > 0 ? [random.pick(live)] : siblings;
+    const lines = [...new Set(seen.filter(isLive).flatMap((one) => linesOf(textOf(one))))];
+    const written = new Set<string>();
+    if (action === 'delete') for (const line of lines) this.deleted.add(line);
+    const value = action === 'delete' ? undefined : Buffer.from(this.#edited(lines.join('\n\n'), written));
+    await ben.keys.write({ ...name, value, contentType: value ? 'text/markdown' : '', past: covering(seen) });
+    for (const line of written) this.saved.add(line);
+  }
+
+  #edited(text: string | undefined, saved: Set<string>): string {
+    const line = `p${(this.#count += 1)}`;
+    const lines = linesOf(text ?? '');
+    saved.add(line);
+    return `${lines.toSpliced(this.#random.pick([0, lines.length]), 0, line).join('\n\n')}\n`;
+  }
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n').filter((line) => line !== '');
+}
+
+async function runSeed(seed: number): Promise<void> {
+  const random = new SeededRandom(seed, 'mirror');
+  const mirrored = await Mirrored.start({ settings: { ...FOLDER, merging: seed % 4 === 0 ? 'people' : 'auto' } });
+  const { team, disk } = mirrored;
+  const users = new Users(mirrored, random);
+  const one = (outOf: number): boolean => random.chance(1 / outOf);
+  const answer = async (): Promise<void> => {
+    if (mirrored.report.question !== undefined)
+      await mirrored.answer(random.pick(['delete', 'restore'] as const)).catch(() => undefined);
+  };
+  mirrored.step = (operation, path) => {
+    const odds = CRITICAL.has(operation) ? 14 : 250;
+    if (one(odds)) users.onDisk(path);
+    if (operation !== 'remove' && one(odds)) users.toOpenFile();
+    users.beforeGap = operation === 'rename' ? disk.texts : {};
+    if (one(2 * odds)) throw new Crash();
+    if (['fill', 'commit', 'place'].includes(operation) && one(40))
+      throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  };
+  let heal: (() => void) | undefined;
+  for (let left = 30; left > 0; left -= 1) {
+    if (one(2)) users.onDisk();
+    if (one(2)) await team.finish(users.inTeam()).catch((error: unknown) => assert.ok(error instanceof ApiError));
+    if (one(8)) heal = heal === undefined ? team.sim.network.block([['ada', 'ben']]) : void heal();
+    await mirrored.run(random.pick([1, 500, 1_500, 3_000]));
+    await answer();
+  }
+  heal?.();
+  mirrored.step = () => undefined;
+  for (let round = 0, writes = -1; writes !== mirrored.writes || team.sim.queue.nowMs - team.lastWriteMs < QUIET_MS;) {
+    assert.ok((round += 1) < 12, 'the mirror comes to rest');
+    await answer();
+    ({ writes } = mirrored);
+    await mirrored.run(QUIET_MS);
+    if (mirrored.report.question !== undefined) writes = -1;
+  }
+
+  const keys = await mirrored.keys();
+  const { texts } = disk;
+  const state = JSON.stringify({ keys, texts, report: mirrored.report });
+  const inTeam = Object.values(keys).flatMap((versions) => [...new Set(versions)].filter((text) => text !== '-'));
+  // A conflict copy that a user saves after the conflict has ended stays on the disk, and is reported.
+  const strays = (mirrored.report.problems ?? []).map(({ name }) => name);
+  assert.ok(strays.every(isCopyName), state);
+  const present = new Set([...inTeam, ...strays.map((path) => texts[path] ?? '')].flatMap(linesOf));
+  for (const line of users.saved) assert.ok(present.has(line) || users.deleted.has(line), `${line} is lost: ${state}`);
+  const onDisk = Object.entries(texts).flatMap(([path, text]) => (strays.includes(path) ? [] : text));
+  assert.deepEqual(onDisk.sort(), inTeam.sort(), state);
+  assert.ok(!Object.keys(keys).some(isCopyName), state);
+  assert.deepEqual(
+    [...disk.nodes.keys()].filter((path) => path.startsWith('.ringleaf-mirror/marker/')),
+    [],
+  );
+}
+
+test(`MI-1 seeds ${FIRST} to ${LAST} lose no saved content, and come to rest with both sides equal`, async () => {
+  for (let seed = FIRST; seed <= LAST; seed += 1)
+    await runSeed(seed).catch((error: unknown) => {
+      throw new Error(`seed ${seed}`, { cause: error });
+    });
+});
