@@ -12,7 +12,7 @@ import {
   fatalImportError,
 } from '../../../../../renderer/client/transfer-text.ts';
 
-const { FileImport } = await import('../../../../../renderer/features/transfer/file-import.svelte.ts');
+const { BackupImport } = await import('../../../../../renderer/features/transfer/backup-import.svelte.ts');
 const { FileExport } = await import('../../../../../renderer/features/transfer/file-export.svelte.ts');
 const { Overlays } = await import('../../../../../renderer/context/overlays.svelte.ts');
 
@@ -132,7 +132,7 @@ test('WN-30 a file is sent whole, in bounded pieces', async () => {
   for (const size of [0, 1, 256 * 1024, 700_001]) {
     const bytes = Uint8Array.from({ length: size }, (_, index) => index % 251);
     const { api, pieces, stopped } = importer();
-    const state = new FileImport(api);
+    const state = new BackupImport(api);
     await state.check(fileOf(bytes));
     assert.equal(state.stage, 'preview');
     assert.deepEqual(Buffer.concat(pieces), Buffer.from(bytes));
@@ -155,7 +155,7 @@ test('WN-36 an archived store gets a dry run like a file', async () => {
     ),
     stopImport: () => assert.fail('it is stopped'),
   };
-  const state = new FileImport(api);
+  const state = new BackupImport(api);
   await state.check({ folder: 'store.removed-1', team: 'Orchard' });
   assert.deepEqual([state.stage, state.report?.written], ['preview', 1]);
   await state.importNow();
@@ -173,19 +173,19 @@ test('WN-36 an archived store gets a dry run like a file', async () => {
 
 test('WN-31 a stop or failure says what was written', async () => {
   const stopping = importer((_, calls) => (calls === 2 ? (queueMicrotask(() => state.stop()), {}) : {}));
-  const state = new FileImport(stopping.api);
+  const state = new BackupImport(stopping.api);
   await state.check(fileOf(new Uint8Array(3_000_000)));
   assert.deepEqual([state.stage, state.report?.written, stopping.stopped], ['stopped', 7, ['t']]);
 
   const lost = importer(() => {
     throw new CallError('ENGINE_UNREACHABLE', 'm');
   });
-  const without = new FileImport(lost.api);
+  const without = new BackupImport(lost.api);
   await without.check(fileOf(new Uint8Array(10)));
   assert.match(without.trouble?.title ?? '', /stopped on this computer/);
 
   const foreign = importer(() => ({ report: failing(30) }));
-  const kind = new FileImport(foreign.api);
+  const kind = new BackupImport(foreign.api);
   await kind.check(fileOf(new Uint8Array(3_000_000)));
   assert.deepEqual(
     [kind.stage, kind.trouble?.title, foreign.stopped.length],
@@ -196,7 +196,7 @@ test('WN-31 a stop or failure says what was written', async () => {
 
 test('WN-32 a file that cannot be read says so', async () => {
   const { api, stopped } = importer();
-  const state = new FileImport(api);
+  const state = new BackupImport(api);
   const file = {
     name: 'f',
     size: 10,

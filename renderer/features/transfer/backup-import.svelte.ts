@@ -14,7 +14,7 @@ export type ImportApi = Pick<Api, 'startImport' | 'feedImport' | 'stopImport'>;
 
 const PIECE_BYTES = 256 * 1024;
 
-export class FileImport {
+export class BackupImport {
   readonly #api: ImportApi;
   #source: File | SetAsideStore | null = null;
   #isStopping = false;

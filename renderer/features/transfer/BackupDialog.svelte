@@ -11,14 +11,14 @@
   import { isSpreadsheet } from '../files/kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { FileImport } from './file-import.svelte.ts';
+  import { BackupImport } from './backup-import.svelte.ts';
   import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
-  const file = new FileImport(app.client);
+  const file = new BackupImport(app.client);
   const setAside = untrack(() => app.overlays.archive);
   if (setAside !== null) void file.check(setAside);
   let input = $state<HTMLInputElement>();
