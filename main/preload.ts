@@ -1,4 +1,4 @@
-import { contextBridge, ipcRenderer } from 'electron';
+import { contextBridge, ipcRenderer, webUtils } from 'electron';
 
 /**
  * The page gets two constants and no functions or IPC access. Everything else, including the port to the member, is
@@ -26,7 +26,13 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (event.source !== window) return;
   if (isOfType(event.data, 'ringleaf-ready')) ipcRenderer.send('ringleaf-port-wanted');
   if (isOfType(event.data, 'ringleaf-desktop-ask')) ipcRenderer.send('ringleaf-desktop-ask', event.data.request);
+  if (isOfType(event.data, 'ringleaf-paths-wanted')) event.ports[0]?.postMessage(pathsOf(event.data.request));
 });
+
+/** The paths of files that the user dropped or picked. A file that the page made itself has the empty path. */
+function pathsOf(files: unknown): readonly string[] {
+  return Array.isArray(files) ? files.map((file) => (file instanceof File ? webUtils.getPathForFile(file) : '')) : [];
+}
 
 function isOfType(data: unknown, type: string): data is { readonly request?: unknown } {
   return typeof data === 'object' && data !== null && 'type' in data && data.type === type;

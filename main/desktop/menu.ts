@@ -53,7 +53,7 @@ function fileMenu(actions: MenuActions): Item[] {
   const { onCommand } = actions;
   return [
     { label: t('newNote'), accelerator: 'CmdOrCtrl+N', click: () => onCommand('new-key') },
-    { label: t('importRecords'), click: () => onCommand('import') },
+    { label: t('import'), click: () => onCommand('import') },
     { label: t('exportRecords'), click: () => onCommand('export') },
     { label: t('print'), accelerator: 'CmdOrCtrl+P', registerAccelerator: false, click: () => onCommand('print') },
     SEPARATOR,

@@ -12,7 +12,7 @@ export default {
     licence: 'Freie Software unter der MIT-Lizenz',
     settings: 'Einstellungen…',
     newNote: 'Neue Notiz',
-    importRecords: 'Einträge importieren…',
+    import: 'Importieren…',
     exportRecords: 'Einträge exportieren…',
     print: 'Drucken…',
     palette: 'Suchen oder ausführen…',

@@ -11,7 +11,7 @@ export const t = translator('desktop', {
   licence: 'Free software under the MIT licence',
   settings: 'Settings…',
   newNote: 'New Note',
-  importRecords: 'Import Records…',
+  import: 'Import…',
   exportRecords: 'Export Records…',
   print: 'Print…',
   palette: 'Find or Do…',

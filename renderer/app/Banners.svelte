@@ -154,7 +154,7 @@
     {app.status?.team === null ? t('archivedWithoutTeam') : t('archivedHint')}
     {#snippet actions()}
       {#if app.status?.team !== null}
-        <Button data-testid="set-aside-look" onclick={() => app.overlays.showArchive(archive)}>
+        <Button data-testid="set-aside-look" onclick={() => app.overlays.showBackup(archive)}>
           {t('restoreArchived')}
         </Button>
         <IconButton label={t('dismissArchived')} onclick={() => dismissArchive(archive.folder)}><X /></IconButton>

@@ -41,6 +41,7 @@
         current={bucket === open}
         quiet
         testid="bucket"
+        data-drop-bucket={bucket}
         {@attach dropInto(app.moves, { bucket, key: '' })}
       >
         {#snippet icon()}<Folder />{/snippet}

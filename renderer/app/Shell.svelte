@@ -40,7 +40,9 @@
   const moving = () => import('../features/folders/MoveDialog.svelte');
   const deleting = () => import('../features/folders/DeleteItemsDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
-  const importing = () => import('../features/transfer/ImportDialog.svelte');
+  const importing = () => import('../features/transfer/imports/ImportDialog.svelte');
+  const importBar = () => import('../features/transfer/imports/ImportBar.svelte');
+  const backup = () => import('../features/transfer/BackupDialog.svelte');
   const help = () => import('./help/HelpDialog.svelte');
   const guide = () => import('./help/GuideDrawer.svelte');
   const invite = () => import('../features/team/InviteDialog.svelte');
@@ -61,6 +63,9 @@
     <Banners />
     <main>{@render children()}</main>
     <JobProgress />
+    {#if !app.isPhone}
+      {#await importBar().catch(() => null) then bar}{#if bar !== null}<bar.default />{/if}{/await}
+    {/if}
     <UploadList />
   </div>
 </div>
@@ -107,9 +112,13 @@
   <Later load={exporting}>
     {#snippet children(ExportDialog)}<ExportDialog />{/snippet}
   </Later>
+{:else if app.overlays.open === 'import' && app.overlays.backup !== null}
+  <Later load={backup}>
+    {#snippet children(BackupDialog)}{#key app.overlays.backup}<BackupDialog />{/key}{/snippet}
+  </Later>
 {:else if app.overlays.open === 'import'}
   <Later load={importing}>
-    {#snippet children(ImportDialog)}<ImportDialog />{/snippet}
+    {#snippet children(ImportDialog)}{#key app.overlays.importing}<ImportDialog />{/key}{/snippet}
   </Later>
 {:else if app.overlays.restore !== null}
   {@const asked = app.overlays.restore}

@@ -24,6 +24,21 @@ export interface NewKey {
   readonly savesAtOnce: boolean;
 }
 
+/** A dropped or picked file or folder. A picked folder is the list of its files. */
+export type Picked =
+  | { readonly name: string; readonly file: File; readonly folder?: undefined }
+  | { readonly name: string; readonly file?: File; readonly folder: FileSystemDirectoryEntry | readonly File[] };
+
+export interface ImportRequest {
+  readonly items?: readonly Picked[];
+  /** The folder that the items were dropped on. Defaults to the open one. */
+  readonly place?: { readonly bucket: string; readonly folder: string } | null;
+  /** The user may have meant to store the files unchanged, so the dialog asks. */
+  readonly mayKeep?: boolean;
+  /** Shows this import's progress or result. */
+  readonly id?: string;
+}
+
 export class Overlays {
   open = $state<Overlay>(null);
   /** The bucket that a new key starts in. */
@@ -56,8 +71,12 @@ export class Overlays {
     readonly keys: readonly string[] | null;
     readonly gone?: Restore;
   } | null>(null);
-  /** An archived store that the import dialog reads instead of a file. */
-  archive = $state.raw<SetAsideStore | null>(null);
+  /** The backup file, or the archived store of this device, that is being imported. */
+  backup = $state.raw<File | SetAsideStore | null>(null);
+  /** `null` if the import dialog starts by asking for files. */
+  importing = $state.raw<ImportRequest | null>(null);
+  /** The page that the guide opens with. `null` for its contents. */
+  guidePage: string | null = null;
   /** The records whose labels are printed. */
   labels = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] }>({ bucket: '', keys: [] });
   #holds = 0;
@@ -66,15 +85,27 @@ export class Overlays {
 
   show(overlay: Exclude<Overlay, null>): void {
     if (this.#holds > 0) return;
-    [this.sheet, this.exportFormat, this.exportKeys, this.restore, this.archive] = [null, null, null, null, null];
+    [this.sheet, this.exportFormat, this.exportKeys, this.restore, this.backup] = [null, null, null, null, null];
+    this.importing = null;
+    this.guidePage = null;
     this.open = overlay;
   }
 
-  /** Opens the import dialog for an archived store on this device. */
-  showArchive(store: SetAsideStore): void {
+  showBackup(source: File | SetAsideStore): void {
     if (this.#holds > 0) return;
     this.show('import');
-    this.archive = store;
+    this.backup = source;
+  }
+
+  showImport(request: ImportRequest): void {
+    if (this.#holds > 0) return;
+    this.show('import');
+    this.importing = request;
+  }
+
+  showGuide(page: string): void {
+    this.show('guide');
+    this.guidePage = page;
   }
 
   /** Keeps other overlays from replacing the open one. Returns a function that releases the hold. */

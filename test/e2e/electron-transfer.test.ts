@@ -174,7 +174,7 @@ test('WN-35 menu and window import an exported file after a preview', TIMEOUT, a
   const file = join(dir, 'notes.jsonl');
   await withDesktop(DESKTOP, async ({ app, page }) => {
     await makeTeam(page, 'Other');
-    await menu(app, 'Import Records…');
+    await menu(app, 'Import…');
     await page.getByTestId('import-dialog').waitFor(WAIT);
     const closed = page.waitForEvent('filechooser', WAIT);
     await page.getByTestId('import-choose').click();

@@ -109,7 +109,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   const into = await open(other);
   const { page } = into;
   await page.getByTestId('import-first').waitFor();
-  await command(page, 'import a file', 'import-dialog');
+  await command(page, 'other apps', 'import-dialog');
   await soon(async () => assert.equal(await focused(page), 'import-choose'));
   await assertAccessible(page, 'import');
   await choose(page, 'import-choose', faulty);
@@ -153,7 +153,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await page.getByTestId('key-row').filter({ hasText: 'plan.md' }).waitFor(STEP);
   await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor(STEP);
 
-  await command(page, 'import a file', 'import-dialog');
+  await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', file);
   await page.getByTestId('import-nothing').waitFor(STEP);
   await soon(async () =>
@@ -172,7 +172,7 @@ test('WN-32 an invalid, empty or incomparable file is refused with an explanatio
   await writeFile(empty, '\n');
   const opened = await open(member(0), '#/keys/notes');
   const { page } = opened;
-  await command(page, 'import a file', 'import-dialog');
+  await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', picture);
   await page.getByTestId('import-trouble').filter({ hasText: 'no export of Ringleaf' }).waitFor(STEP);
   await screenshotThemes(page, 'import-refused');
@@ -194,7 +194,7 @@ test('WN-31 WN-32 a stopped import can resume, and reports a stopped member', TI
   const file = join(stage.dir, 'long.jsonl');
   await longFile(file, 60_000);
   const { page, context } = await open(member(1), '#/keys/notes');
-  await command(page, 'import a file', 'import-dialog');
+  await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', file);
   await page
     .getByTestId('import-progress')
@@ -230,7 +230,7 @@ test('BK-16 TS-125 TS-126 an isolated device can import, export and restore', TI
   });
   const opened = await open(member(0), '#/keys/notes');
   const { page } = opened;
-  await command(page, 'import a file', 'import-dialog');
+  await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', file);
   await page.getByTestId('import-now').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 1, present: 5 }));

@@ -135,6 +135,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/exports.test.ts',
       'test/e2e/cells.test.ts',
       'test/e2e/doctor.test.ts',
+      'test/e2e/moving-in.test.ts',
       'test/e2e/editing.test.ts',
       'test/e2e/everywhere.test.ts',
       'test/e2e/files.test.ts',

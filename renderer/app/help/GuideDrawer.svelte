@@ -14,7 +14,7 @@
   const pages = pagesByName(
     import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
   );
-  let name = $state(CONTENTS);
+  let name = $state(app.overlays.guidePage ?? CONTENTS);
   const page = $derived(splitTitle(pages.get(name) ?? ''));
 
   /** The guide tells readers to drop files, so the drawer must not block a drop. */

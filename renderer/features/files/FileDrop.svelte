@@ -1,18 +1,18 @@
 <script lang="ts">
   /**
-   * Uploads dropped, pasted or picked files into the open folder. A single spreadsheet, or cells copied from a
-   * spreadsheet, open the import dialog instead. Events that an editor has handled are ignored.
+   * Uploads dropped, pasted or picked files into the open folder. Folders, exports, a single spreadsheet and cells
+   * copied from one open an import dialog instead. Events that an editor has handled are ignored.
    */
   import { FilePlus2 } from '@lucide/svelte';
-  import { filesIn, type DroppedFile } from './dropped-files.ts';
+  import { intentOf, itemsIn } from './dropped-files.ts';
   import { titleOf } from './file-title.ts';
   import { isSpreadsheet } from './kinds.ts';
   import { pastedSheet } from './pasted-sheet.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import type { Picked } from '../../context/overlays.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { getUploads } from './uploads.svelte.ts';
+  import { getUploads, type Place } from './uploads.svelte.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -25,6 +25,13 @@
   const isBlockedByDialog = (): boolean => app.layers.hasDialog && !app.overlays.allowsFileDrop;
 
   let isDropBlocked = $state(false);
+  let hovered = $state.raw<Place | null>(null);
+
+  /** The folder in the menu that the pointer is over, or else the open one. */
+  function placeAt({ target }: DragEvent): Place | null {
+    const bucket = target instanceof Element ? target.closest<HTMLElement>('[data-drop-bucket]')?.dataset['dropBucket'] : undefined;
+    return bucket === undefined ? place : { bucket, folder: '' };
+  }
 
   const hasFiles = (data: DataTransfer | null): data is DataTransfer => data?.types.includes('Files') === true;
 
@@ -32,6 +39,7 @@
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
     [isOver, isDropBlocked] = [true, isBlockedByDialog()];
+    hovered = app.overlays.open === 'import' ? null : placeAt(event);
   }
 
   function ondragleave(event: DragEvent): void {
@@ -44,7 +52,14 @@
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
     if (isBlockedByDialog()) notify('info', t('closeDialogFirst'));
-    else void take(filesIn(event.dataTransfer));
+    else take(itemsIn(event.dataTransfer), placeAt(event));
+  }
+
+  /** Notes and fields attach what is dropped on them, which makes no sense for a folder or an app's export. */
+  function ondropcapture(event: DragEvent): void {
+    if (!hasFiles(event.dataTransfer) || intentOf(itemsIn(event.dataTransfer)) !== 'import') return;
+    event.stopPropagation();
+    ondrop(event);
   }
 
   function onpaste(event: ClipboardEvent): void {
@@ -59,26 +74,26 @@
     if (sheet === null && (asked !== null || place === null || !hasFiles(event.clipboardData))) return;
     event.preventDefault();
     if (sheet !== null) return app.overlays.showSheet(asked?.folder ?? '', sheet);
-    void take(filesIn(event.clipboardData));
+    take(itemsIn(event.clipboardData), place);
   }
 
   function choose(): void {
-    const files = [...(input?.files ?? [])].map((file) => ({ file, path: titleOf(file) }));
+    const items = [...(input?.files ?? [])].map((file) => ({ name: file.name, file }));
     if (input !== undefined) input.value = '';
-    void take(Promise.resolve(files));
+    take(items, place, 'store');
   }
 
-  async function take(dropped: Promise<readonly DroppedFile[]>): Promise<void> {
-    try {
-      const files = await dropped;
-      const [first, ...others] = files;
-      if (first !== undefined && others.length === 0 && !app.isPhone && isSpreadsheet(first.path))
-        app.overlays.showSheet('', first.file);
-      else if (place !== null) uploads.add(place, files);
-      else notify('info', t('openFolderFirst'));
-    } catch (error) {
-      notify('error', messageOf(error));
-    }
+  function take(items: readonly Picked[], to: Place | null, intent = intentOf(items)): void {
+    if (items.length === 0) return;
+    const files = items.flatMap(({ file, folder }) => (folder === undefined ? [{ file, path: titleOf(file) }] : []));
+    const only = items.length === 1 ? files[0] : undefined;
+    const isImport = app.overlays.open === 'import';
+    if (!app.isPhone && only !== undefined && isSpreadsheet(only.path)) app.overlays.showSheet('', only.file);
+    else if (!app.isPhone && (isImport || intent !== 'store'))
+      app.overlays.showImport({ items, place: to, mayKeep: intent === 'ask' && !isImport });
+    else if (files.length < items.length) notify('info', t('foldersOnComputer'));
+    else if (to !== null) uploads.add(to, files);
+    else notify('info', t('openFolderFirst'));
   }
 
   uploads.choose = () => input?.click();
@@ -101,7 +116,7 @@
   );
 </script>
 
-<svelte:window {ondragover} {ondragleave} {ondrop} {onpaste} />
+<svelte:window {ondragover} {ondragleave} {ondrop} {ondropcapture} {onpaste} />
 <input
   bind:this={input}
   type="file"
@@ -116,9 +131,9 @@
     <p>
       <FilePlus2 size={20} aria-hidden="true" />{isDropBlocked
         ? t('closeDialogFirst')
-        : place === null
-          ? t('dropSheet')
-          : t('dropInto', { folder: visible(place.bucket) })}
+        : hovered === null
+          ? t('dropImport')
+          : t('dropInto', { folder: visible(hovered.bucket) })}
     </p>
   </div>
 {/if}

@@ -66,10 +66,10 @@ export default {
     importSheet: 'Tabellendatei importieren',
     importSheetDetail: 'CSV, Excel',
     dropInto: 'Hier ablegen, um es in { $folder } zu speichern',
-    dropSheet: 'Tabellendatei zum Importieren ablegen',
+    dropImport: 'Ordner, Export oder Tabellendatei zum Importieren ablegen',
     closeDialogFirst: 'Schließen Sie zuerst den Dialog und legen Sie die Datei dann erneut ab.',
+    foldersOnComputer: 'Ordner lassen sich nur an einem Computer hinzufügen.',
     openFolderFirst: 'Öffnen Sie den gewünschten Ordner und legen Sie die Dateien dort ab.',
-    tooManyFiles: 'Das sind mehr als { $max } Dateien. Nichts wurde übernommen: Legen Sie weniger auf einmal ab.',
     sourceUnreadable:
       'Die Datei ist nicht lesbar. Sie wurde inzwischen verschoben, geändert oder gesperrt: Wählen Sie sie erneut aus.',
     attachFailed:

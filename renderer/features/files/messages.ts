@@ -63,10 +63,10 @@ export const t = translator('files', {
   importSheet: 'Import a spreadsheet',
   importSheetDetail: 'CSV, Excel',
   dropInto: 'Drop it to keep it in { $folder }',
-  dropSheet: 'Drop a spreadsheet to import it',
+  dropImport: 'Drop a folder, an export or a spreadsheet to import it',
   closeDialogFirst: 'Close what is open first, and drop it again.',
+  foldersOnComputer: 'Folders can only be added on a computer.',
   openFolderFirst: 'Open the folder that the files are to go to, and drop them there.',
-  tooManyFiles: 'These are more than { $max } files. Nothing was taken: drop fewer at once.',
   sourceUnreadable: 'The file cannot be read. It was moved, changed or locked meanwhile: choose it again.',
   attachFailed:
     '{ $file } is not in { $note }. { $reason } It is tried again below, among the files on their way to the folder.',

@@ -23,7 +23,6 @@ export type UploadStage = 'waiting' | 'sending' | 'stopped' | 'failed' | 'lost' 
 
 export interface Upload {
   readonly id: number;
-  /** The file name, prefixed with the dropped folders that contain it. */
   readonly title: string;
   readonly size: number;
   readonly sent: number;

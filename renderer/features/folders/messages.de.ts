@@ -89,7 +89,7 @@ export default {
     folderMenu: 'Mehr zu diesem Ordner',
     addFiles: 'Dateien hinzufügen…',
     export: 'Exportieren…',
-    importFile: 'Datei importieren…',
+    importFile: 'Importieren…',
     importSheet: 'Tabellendatei importieren…',
     saveCsv: 'Als CSV speichern…',
     saveExcel: 'Als Excel-Datei speichern…',

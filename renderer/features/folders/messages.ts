@@ -85,7 +85,7 @@ export const t = translator('folders', {
   folderMenu: 'More of this folder',
   addFiles: 'Add files…',
   export: 'Export…',
-  importFile: 'Import a file…',
+  importFile: 'Import…',
   importSheet: 'Import a spreadsheet…',
   saveCsv: 'Save as CSV…',
   saveExcel: 'Save as Excel…',

@@ -8,24 +8,25 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { formatSize } from '../../ui/size.ts';
-  import { isSpreadsheet } from '../files/kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BackupImport } from './backup-import.svelte.ts';
   import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
+  import { pickedIn } from './imports/source.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
   const file = new BackupImport(app.client);
-  const setAside = untrack(() => app.overlays.archive);
-  if (setAside !== null) void file.check(setAside);
+  const source = untrack(() => app.overlays.backup);
+  const setAside = source instanceof File ? null : source;
+  if (source !== null) void file.check(source);
   let input = $state<HTMLInputElement>();
   const changes = $derived(file.report === null ? 0 : changesOf(file.report));
 
   const TITLES = {
-    choose: 'importTitle',
+    idle: 'checkingFile',
     checking: 'checkingFile',
     preview: 'importConfirm',
     importing: 'importing',
@@ -46,7 +47,6 @@
   });
   const description = $derived.by(() => {
     if (setAside !== null) return file.stage === 'preview' ? t('archivePreview') : undefined;
-    if (file.stage === 'choose') return t('importHint');
     if (file.stage === 'checking' || file.stage === 'preview') return t('nothingWrittenYet');
     return file.stage === 'done' ? t('importRepeatable') : undefined;
   });
@@ -61,14 +61,10 @@
 
   onDestroy(() => file.stop());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
-  $effect(() => (file.stage === 'choose' ? app.overlays.allowFileDrop() : undefined));
 
   function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
-    const chosen = currentTarget.files?.[0];
-    if (chosen !== undefined && isSpreadsheet(chosen.name)) app.overlays.showSheet('', chosen);
-    else if (chosen !== undefined) void file.check(chosen);
-    // Lets the user choose the same file again.
-    currentTarget.value = '';
+    const items = pickedIn([...(currentTarget.files ?? [])]);
+    if (items.length > 0) app.overlays.showImport({ items });
   }
 
   /** During a run, this stops it and leaves the dialog open to show the result. */
@@ -95,19 +91,16 @@
   <input
     bind:this={input}
     type="file"
-    accept=".csv,.tsv,.xlsx,.ods,.jsonl,.ndjson,.json,application/x-ndjson"
     tabindex="-1"
     aria-hidden="true"
     data-testid="import-file"
     onchange={chooseFile}
   />
-  {#if file.stage !== 'choose'}
     <p class="file" data-testid="import-name">
       <FileInput size={16} aria-hidden="true" /><span class="name">
         {visible(file.name)}
       </span>{#if setAside === null}<span class="size">{formatSize(file.bytes)}</span>{/if}
     </p>
-  {/if}
   {#if file.isRunning}
     <div class="progress">
       {#if setAside === null}<Progress label={title} done={file.sent} of={file.bytes} />{/if}
@@ -139,9 +132,6 @@
   {#snippet footer()}
     {#if file.isRunning}
       <Button data-testid="import-stop" onclick={() => file.stop()}>{t('stop')}</Button>
-    {:else if file.stage === 'choose'}
-      <Button onclick={close}>{t('cancel')}</Button>
-      <Button variant="primary" data-testid="import-choose" onclick={() => input?.click()}>{t('chooseFile')}</Button>
     {:else if file.stage === 'preview' && changes > 0}
       {@render other()}
       <Button

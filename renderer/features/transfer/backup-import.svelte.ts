@@ -9,7 +9,7 @@ import { fatalImportError, transferErrorOf, type TransferError } from '../../cli
 import { CallError, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-export type ImportStage = 'choose' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
+export type ImportStage = 'idle' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
 export type ImportApi = Pick<Api, 'startImport' | 'feedImport' | 'stopImport'>;
 
 const PIECE_BYTES = 256 * 1024;
@@ -18,7 +18,7 @@ export class BackupImport {
   readonly #api: ImportApi;
   #source: File | SetAsideStore | null = null;
   #isStopping = false;
-  stage = $state<ImportStage>('choose');
+  stage = $state<ImportStage>('idle');
   name = $state('');
   bytes = $state(0);
   /** The number of bytes sent so far. */

@@ -81,9 +81,6 @@ export default {
     expiredText:
       'Ringleaf wurde neu gestartet oder hat eine Minute lang keine Anfrage erhalten. Exportieren Sie erneut.',
 
-    importTitle: 'Einträge importieren',
-    importHint:
-      'Eine Tabellendatei (CSV, Excel) oder ein Export von Ringleaf. Die Datei wird geprüft, bevor etwas geschrieben wird.',
     chooseFile: 'Datei wählen…',
     otherFile: 'Andere Datei…',
     checkingFile: 'Datei wird geprüft',

@@ -77,8 +77,6 @@ export const t = translator('transfer', {
   expiredTitle: 'It was given up',
   expiredText: 'Ringleaf has started anew, or was not asked for a minute. Export again.',
 
-  importTitle: 'Import records',
-  importHint: 'A spreadsheet (CSV, Excel), or an export of Ringleaf. It is looked through before anything is written.',
   chooseFile: 'Choose a file…',
   otherFile: 'Another file…',
   checkingFile: 'Looking through the file',

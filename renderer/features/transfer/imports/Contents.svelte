@@ -1,0 +1,57 @@
+<script lang="ts">
+  /** The numbers of notes, pictures, files, records and tables in an import. */
+  import { File, FileText, Image, Rows3, Table2 } from '@lucide/svelte';
+  import type { FileImport } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { formatSize } from '../../../ui/size.ts';
+  import { t } from './messages.ts';
+
+  const TABLES_NAMED = 5;
+  const ICONS = { notes: FileText, pictures: Image, files: File, records: Rows3, tables: Table2 };
+  const KINDS = ['notes', 'pictures', 'files', 'records', 'tables'] as const;
+
+  let { of }: { of: FileImport } = $props();
+  const counts = $derived({ ...of.counts, tables: of.tables.length });
+  const kinds = $derived(KINDS.filter((kind) => counts[kind] > 0));
+  const tableNames = $derived.by(() => {
+    const name = of.tables.slice(0, TABLES_NAMED).map(visible).join(', ');
+    return of.tables.length > TABLES_NAMED ? t('nameAndMore', { name, count: of.tables.length - TABLES_NAMED }) : name;
+  });
+</script>
+
+{#if kinds.length > 0}
+  <ul>
+    {#each kinds as kind (kind)}
+      {@const Icon = ICONS[kind]}
+      <li data-testid="import-count"><Icon size={16} aria-hidden="true" />{t(kind, { count: counts[kind] })}</li>
+    {/each}
+    <li class="muted">{t('size', { size: formatSize(counts.bytes) })}</li>
+  </ul>
+  {#if counts.tables > 0}
+    <p class="muted" data-testid="import-tables">{t('tableFolders', { count: counts.tables, names: tableNames })}</p>
+  {/if}
+{/if}
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-4);
+    font-weight: var(--weight-medium);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  li :global(svg) {
+    color: var(--text-muted);
+  }
+  .muted {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: normal;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,86 @@
+<script lang="ts">
+  /** The failures of an import and the things that it leaves out, grouped by reason. */
+  import type { FileImport, LeftOutReason } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { errorText } from '../../../client/error-text.ts';
+  import { t } from './messages.ts';
+
+  /** Losses come first, and things that nobody misses last. */
+  const RANKS: Readonly<Record<LeftOutReason, number>> = {
+    damaged: 0,
+    encrypted: 1,
+    missing: 2,
+    size: 3,
+    name: 4,
+    unsupported: 5,
+    link: 6,
+    deleted: 7,
+    system: 8,
+  };
+
+  let { of }: { of: FileImport } = $props();
+  const groups = $derived(
+    (Object.entries(of.leftOutCounts) as [LeftOutReason, number][])
+      .filter(([, count]) => count > 0)
+      .toSorted(([a], [b]) => RANKS[a] - RANKS[b]),
+  );
+</script>
+
+{#snippet list(lines: readonly string[], count: number)}
+  <ul>
+    {#each lines as line, index (index)}<li>{line}</li>{/each}
+    {#if count > lines.length}<li>{t('andMore', { count: count - lines.length })}</li>{/if}
+  </ul>
+{/snippet}
+
+{#if of.failed > 0}
+  <details class="failed" open={of.failed <= 3} data-testid="import-failures">
+    <summary>{t('failures', { count: of.failed })}</summary>
+    {@render list(
+      of.failures.map((failure) => t('failure', { name: visible(failure.key), cause: errorText(failure) })),
+      of.failed,
+    )}
+  </details>
+{/if}
+{#if groups.length > 0}
+  <section aria-labelledby="import-left-out" data-testid="import-left-out">
+    <h3 id="import-left-out">{t('leftOut')}</h3>
+    {#each groups as [reason, count] (reason)}
+      <details data-reason={reason}>
+        <summary>{t(`leftOut_${reason}`, { count })}</summary>
+        {@render list(
+          of.leftOut.filter((one) => one.reason === reason).map(({ name }) => visible(name)),
+          count,
+        )}
+      </details>
+    {/each}
+  </section>
+{/if}
+
+<style>
+  h3 {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  details {
+    font-size: var(--size-s);
+  }
+  summary {
+    min-height: 1.5rem;
+    padding-block: 0.125rem;
+    cursor: pointer;
+  }
+  ul {
+    padding: 0 0 var(--space-2) var(--space-4);
+    color: var(--text-muted);
+    overflow-wrap: anywhere;
+  }
+  .failed {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--warn-soft);
+  }
+  .failed ul {
+    color: inherit;
+  }
+</style>

@@ -1,0 +1,71 @@
+/** Uploads the files of an import. Memory holds two calls at most, whatever the size and number of the files. */
+import type { Api } from '../../../../main/contract/index.ts';
+import { toBase64 } from '../../../client/base64.ts';
+import { UnreadableError, type SourceFile } from './source.ts';
+
+export interface Sent {
+  readonly files: number;
+  readonly bytes: number;
+}
+
+interface Piece extends SourceFile {
+  readonly start: number;
+  readonly end: number;
+}
+
+const CALL_BYTES = 1024 * 1024;
+const CALL_FILES = 250;
+
+/** @throws UnreadableError if a file was moved, changed or locked, and the signal's reason once it is aborted. */
+export async function upload(
+  api: Pick<Api, 'uploadFileImport'>,
+  id: string,
+  source: AsyncIterable<SourceFile>,
+  { signal, onProgress }: { readonly signal: AbortSignal; readonly onProgress: (sent: Sent) => void },
+): Promise<void> {
+  const sent = { files: 0, bytes: 0 };
+  let previous: Promise<void> = Promise.resolve();
+  for await (const pieces of callsOf(source)) {
+    // The next call is read while the member stores the previous one. Calls stay in order, because they append.
+    const [files] = await Promise.all([Promise.all(pieces.map(read)), previous]);
+    signal.throwIfAborted();
+    previous = api.uploadFileImport({ id, files }).then(() => {
+      for (const { start, end, file } of pieces) {
+        sent.bytes += end - start;
+        if (end === file.size) sent.files += 1;
+      }
+      onProgress({ ...sent });
+    });
+    // A failure is thrown by the next `await`, which may come after the browser has reported it as unhandled.
+    previous.catch(() => undefined);
+  }
+  await previous;
+}
+
+/** Groups small files and splits large ones. A path occurs once in a call. */
+async function* callsOf(source: AsyncIterable<SourceFile>): AsyncGenerator<readonly Piece[]> {
+  let pieces: Piece[] = [];
+  let room = CALL_BYTES;
+  for await (const { path, file } of source) {
+    let start = 0;
+    do {
+      const end = Math.min(file.size, start + room);
+      pieces.push({ path, file, start, end });
+      room -= end - start;
+      start = end;
+      if (room > 0 && pieces.length < CALL_FILES) continue;
+      yield pieces;
+      pieces = [];
+      room = CALL_BYTES;
+    } while (start < file.size);
+  }
+  if (pieces.length > 0) yield pieces;
+}
+
+async function read({ path, file, start, end }: Piece): Promise<{ path: string; bytes: string; modifiedMs: number }> {
+  const bytes = await file
+    .slice(start, end)
+    .arrayBuffer()
+    .catch(() => Promise.reject(new UnreadableError(path)));
+  return { path, bytes: toBase64(new Uint8Array(bytes)), modifiedMs: file.lastModified };
+}
