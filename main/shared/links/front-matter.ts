@@ -25,6 +25,14 @@ export function frontMatterList(frontMatter: string, fields: readonly string[]):
   return items.map((item) => unquoted(item.trim())).filter((item) => item !== '');
 }
 
+/** Returns the tags without `#`. Digits alone are not a tag. */
+export function frontMatterTags(frontMatter: string): readonly string[] {
+  return frontMatterList(frontMatter, ['tags', 'tag'])
+    .flatMap((item) => item.split(/[\s,]+/))
+    .map((tag) => tag.replace(/^#/, ''))
+    .filter((tag) => /\P{N}/u.test(tag));
+}
+
 function unquoted(item: string): string {
   if (/^".*"$/s.test(item)) return item.slice(1, -1).replaceAll(/\\(["\\])/g, '$1');
   return /^'.*'$/s.test(item) ? item.slice(1, -1).replaceAll("''", "'") : item;

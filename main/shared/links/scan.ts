@@ -6,7 +6,7 @@ import { languageOf } from '../content-type.ts';
 import { readRecord, type RecordField } from '../fields/record.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { linksIn } from './field-links.ts';
-import { frontMatterEnd, frontMatterList } from './front-matter.ts';
+import { frontMatterEnd, frontMatterList, frontMatterTags } from './front-matter.ts';
 import { addressIn, bare } from './link-at.ts';
 import { normalizeLabel } from './markdown-definitions.ts';
 import { MARKDOWN_EXTENSIONS } from './markdown.ts';
@@ -99,14 +99,10 @@ export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly li
   const end = start + frontMatterEnd(text.slice(start));
   const front = text.slice(start, end);
   const body = scanBody(text.slice(end), end);
-  const listedTags = frontMatterList(front, ['tags', 'tag'])
-    .flatMap((item) => item.split(/[\s,]+/))
-    .map((tag) => tag.replace(/^#/, ''))
-    .filter((tag) => /\P{N}/u.test(tag));
   return {
     links: [...frontMatterLinks(front, start), ...body.links],
     aliases: frontMatterList(front, ['aliases', 'alias']),
-    tags: [...listedTags, ...body.tags],
+    tags: [...frontMatterTags(front), ...body.tags],
   };
 }
 

@@ -36,6 +36,7 @@ import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
 import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
 import { shownOffset, shownSplices, toStored, toShown, type KnownEdit } from '../text/line-endings.ts';
+import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import FindBar from './FindBar.svelte';
 import { firstMatchOf, TextFind } from './text-find.svelte.ts';
 import { keepScrolled, TextPosition } from './text-position.ts';
@@ -127,7 +128,14 @@ export class TextEditor {
     if (next.text !== before) this.#setText(next.text, edit);
     // Parse the visible text now, or a busy computer briefly shows raw Markdown.
     if (before === '' && next.text !== '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
+    if (before === '' && next.page !== null) this.#skipFrontMatter();
     this.#position.restore(this.#view);
+  }
+
+  /** Starts the cursor below the front matter, because text that is typed before it would turn it into a heading. */
+  #skipFrontMatter(): void {
+    const anchor = frontMatterEnd(this.#text());
+    if (anchor > 0 && this.#view.state.selection.main.to === 0) this.#view.dispatch({ selection: { anchor } });
   }
 
   #setText(text: string, edit: KnownEdit | undefined): void {

@@ -7,7 +7,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorSelection, EditorState, Line, Range } from '@codemirror/state';
 import { Decoration, WidgetType, type DecorationSet, type EditorView } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
-import { visibleText } from '../../../main/shared/visible.ts';
+import { visible, visibleText } from '../../../main/shared/visible.ts';
 import { decoded } from '../../../main/shared/links/entities.ts';
 import { calloutOf, type Callout } from './callouts.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
@@ -17,6 +17,7 @@ import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
+import { propertiesOf, type Property } from './properties.ts';
 import { TextWidget } from './text-widget.ts';
 
 const HIDDEN = Decoration.replace({});
@@ -62,6 +63,7 @@ class Page {
   readonly drawn: Range<Decoration>[] = [];
   readonly #shown: Shown;
   readonly #frontEnd: number;
+  #properties: ReturnType<typeof propertiesOf> | undefined;
   /** The numbers to show for the items of each ordered list, by the offsets of the list and of the item's marker. */
   readonly #numbers = new Map<number, ReadonlyMap<number, string>>();
 
@@ -73,7 +75,7 @@ class Page {
   drawLine(number: number): void {
     const { state } = this.#shown;
     const line = state.doc.line(number);
-    if (line.from < this.#frontEnd) return this.#line(line.from, 'note-markup');
+    if (line.from < this.#frontEnd) return this.#drawFrontMatter(line);
     const look = lineSyntaxOf(state, line);
     const callout = look.containers
       .map((node) => (node.name === 'Blockquote' ? calloutOf(state, node) : null))
@@ -86,6 +88,24 @@ class Page {
     if (callout !== undefined && callout.from >= line.from && !this.#isIn(callout.from, callout.to - 1))
       this.#replace(callout.from, callout.to, new TextWidget(callout.label));
     if (isFolded || this.#isHiddenSyntax(look, line)) this.#hide(look.textFrom, line.to);
+  }
+
+  /** Shows the front matter as a list of properties, and as YAML while the cursor is in it. */
+  #drawFrontMatter({ number, from, to }: Line): void {
+    const end = this.#shown.state.doc.lineAt(this.#frontEnd - 1).to;
+    if (this.#isIn(0, end)) return this.#line(from, 'note-markup');
+    if (from === 0 || to === end) {
+      this.#line(from, 'note-properties-edge');
+      return this.#hide(from, to);
+    }
+    this.#properties ??= propertiesOf(this.#shown.state.sliceDoc(0, end));
+    const property = this.#properties[number - 1];
+    this.#line(from, property === undefined ? 'note-markup' : 'note-property');
+    if (property === undefined) return;
+    const valueFrom = from + property.valueAt;
+    this.#replace(from, valueFrom, new TextWidget(visible(property.label), 'note-property-name'));
+    if (property.tags.length > 0) this.#replace(valueFrom, to, new Tags(property.tags));
+    else if (property.text !== undefined) this.#replace(valueFrom, to, new TextWidget(visible(property.text)));
   }
 
   /** True for a line of pure syntax, such as a rule or a code fence, while the cursor is elsewhere. */
@@ -298,6 +318,36 @@ function isFence({ node }: LineSyntax, from: number, to: number): boolean {
     node.from >= from ||
     (closing?.name === 'CodeMark' && closing.from > node.from && closing.from >= from && closing.to <= to)
   );
+}
+
+class Tags extends WidgetType {
+  readonly #tags: Property['tags'];
+
+  constructor(tags: Property['tags']) {
+    super();
+    this.#tags = tags;
+  }
+
+  override toDOM(): HTMLElement {
+    const frame = document.createElement('span');
+    for (const tag of this.#tags) {
+      const chip = document.createElement('span');
+      chip.className = 'cm-tag';
+      chip.dataset['tag'] = tag;
+      chip.textContent = `#${visible(tag)}`;
+      frame.append(chip, ' ');
+    }
+    return frame;
+  }
+
+  override eq(other: Tags): boolean {
+    return this.#tags.join(' ') === other.#tags.join(' ');
+  }
+
+  /** A click beside a tag places the cursor. */
+  override ignoreEvent(): boolean {
+    return false;
+  }
 }
 
 class Tick extends WidgetType {

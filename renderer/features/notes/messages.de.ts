@@ -3,6 +3,9 @@ import type { t } from './messages.ts';
 
 export default {
   notes: {
+    propertyTags: 'Tags',
+    propertyCreated: 'Erstellt',
+    propertyUpdated: 'Geändert',
     heading1: 'Überschrift 1',
     heading1Detail: 'Titel',
     heading2: 'Überschrift 2',

@@ -1,6 +1,9 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('notes', {
+  propertyTags: 'Tags',
+  propertyCreated: 'Created',
+  propertyUpdated: 'Changed',
   heading1: 'Heading 1',
   heading1Detail: 'title',
   heading2: 'Heading 2',

@@ -49,6 +49,16 @@ export const pageTheme = EditorView.theme({
     fontFamily: 'var(--font-mono)',
     fontSize: '0.8125rem',
   },
+  '.cm-line.note-property': { paddingInlineStart: '6rem', fontSize: '0.875rem', textIndent: '-6rem' },
+  '.note-property-name': {
+    display: 'inline-block',
+    minWidth: '6rem',
+    paddingInlineEnd: '0.75rem',
+    color: 'var(--text-muted)',
+    textIndent: '0',
+  },
+  '.note-properties-edge': { lineHeight: '0.25' },
+  '.note-property + .note-properties-edge': { paddingBottom: '0.75rem' },
   // A dotted stub marks the place of a hidden link definition.
   '.note-folded': { position: 'relative' },
   '.note-folded::after': {

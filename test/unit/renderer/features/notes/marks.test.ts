@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pageDecorations } from '../../../../../renderer/features/notes/marks.ts';
+import { propertiesOf } from '../../../../../renderer/features/notes/properties.ts';
 import { noteState } from './notes.ts';
 import { glyphsOf } from './page-glyphs.ts';
 
@@ -62,7 +63,17 @@ test('NT-2 text that looks like a mark stays text', () => {
   }
   assert.equal(read('    # code', false), '# code');
   assert.equal(read('24. December', false), '24. December', 'the number of a list is read too');
-  assert.equal(read('---\ntags: [a]\n---\n\n**b**', false), '---\ntags: [a]\n---\n\nb');
+});
+
+test('IM-106 front matter shows as properties, except at the cursor', () => {
+  const front = '---\ntags:\n  - a\n  - "b c"\nsize: **1**\nto: ["x, y", z]\nup: [[Home]]\n  deep: 1\n---\n';
+  assert.equal(read(`${front}|**b**`), '\n▢\n▢▢\n▢▢\n▢**1**\n▢▢\n▢[[Home]]\n  deep: 1\n\n**b**');
+  assert.equal(read(`${front.replace('size', 'si|ze')}**b**`), `${front}b`);
+  assert.deepEqual(
+    propertiesOf(front).flatMap((one) => (one === undefined ? [] : [`${one.label}|${one.tags.join()}|${one.text ?? ''}`])),
+    ['Tags||', '|a|', '|b,c|b c', 'size||', 'to||x, y, z', 'up||'],
+  );
+  assert.match(propertiesOf('created: 2024-03-15T12:00:00Z')[0]?.text ?? '', /Mar.* 2024/);
 });
 
 test('NT-2 each kind of line gets its style', () => {
