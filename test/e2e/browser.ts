@@ -1,7 +1,7 @@
 /** Opens a member's window in a real Chromium, and provides the checks that every screen must pass. */
 import assert from 'node:assert/strict';
 import axe from 'axe-core';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import type { RunningMember } from '../cluster/member-harness.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { outOfReach, SMALL_SIZES } from './fits.ts';
@@ -43,6 +43,16 @@ export async function close({ context, complaints }: OpenWindow): Promise<void> 
 /** Navigates to a route such as `#/keys/notes` without reloading. */
 export async function goTo(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => (location.hash = to), hash);
+}
+
+/** Drops files or folders from the disk on an element, as a file manager does. */
+export async function dropPaths(page: Page, target: Locator, files: readonly string[]): Promise<void> {
+  const { x, y, width, height } = (await target.boundingBox()) ?? assert.fail('the target is hidden');
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [...files], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, x: x + width / 2, y: y + height / 2, data });
+  await session.detach();
 }
 
 /** Hovers over a toast so that it does not dismiss itself. */

@@ -1,13 +1,13 @@
 /** WN-35: tests export and import in a real Electron, from the menu and from the window. */
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { build } from '../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
-import { assertAccessible, goTo } from './browser.ts';
+import { assertAccessible, dropPaths, goTo } from './browser.ts';
 import { type DesktopUnderTest, untilShown, withDesktop } from './electron-harness.ts';
 import { screenshotThemes } from './story.ts';
 
@@ -207,5 +207,24 @@ test('WN-35 menu and window import an exported file after a preview', TIMEOUT, a
     await choose(page, 'import-choose', file);
     await page.getByTestId('import-nothing').waitFor(WAIT);
     await soon(async () => assert.deepEqual(await figures(page), { written: 0, present: 5 }));
+  });
+});
+
+test('IM-110 the member reads a dropped or picked folder from the disk', TIMEOUT, async () => {
+  const vault = join(dir, 'Vault');
+  mkdirSync(join(vault, 'Plans'), { recursive: true });
+  writeFileSync(join(vault, 'Plans/Spring.md'), 'Sow');
+  // A browser never lists a symbolic link, so only a member that reads the disk reports one.
+  symlinkSync('Plans', join(vault, 'Shortcut'));
+  await withDesktop(DESKTOP, async ({ page }) => {
+    await makeTeam(page, 'Garden');
+    await goTo(page, '#/keys');
+    await dropPaths(page, page.getByTestId('import-first'), [vault]);
+    await page.locator('[data-reason=link]').waitFor(WAIT);
+    await page.getByTestId('import-other').click();
+    await choose(page, 'import-choose-folder', vault);
+    await page.locator('[data-reason=link]').waitFor(WAIT);
+    await page.getByTestId('import-now').click();
+    await page.getByTestId('import-run').filter({ hasText: '1 item was imported into “Vault”' }).waitFor(WAIT);
   });
 });

@@ -31,10 +31,12 @@ const OPENED: FileImport = {
   leftOutCounts: {},
 };
 
-const named = (...names: string[]): readonly Picked[] => pickedIn(names.map((name) => new File([name], name)));
+const fileOf = (name: string, text = name, webkitRelativePath = ''): File =>
+  Object.assign(new File([text], name), { webkitRelativePath });
+const named = (...names: string[]): readonly Picked[] => pickedIn(names.map((name) => fileOf(name)));
 const folderOf = (name: string, files: readonly (readonly [string, string])[]): readonly Picked[] =>
   pickedIn(
-    files.map(([path, text]) => Object.assign(new File([text], 'file'), { webkitRelativePath: `${name}/${path}` })),
+    files.map(([path, text]) => fileOf(path, text, `${name}/${path}`)),
   );
 
 /** An import into the bucket `Taken` replaces one key. */
@@ -135,7 +137,7 @@ test('IM-104 a cancelled upload is discarded; an unreadable file is named', asyn
   await draft.discard();
   assert.deepEqual([calls, uploads.length, draft.error], [['open Vault/', 'stop Vault/'], 1, null]);
 
-  const gone = Object.assign(new File(['x'], 'gone.enex'), {
+  const gone = Object.assign(fileOf('gone.enex'), {
     slice: () => ({ arrayBuffer: () => Promise.reject(new Error('NotReadableError')) }),
   });
   const failing = new ImportDraft(member().api, pickedIn([gone]), null);

@@ -1,0 +1,147 @@
+/** Tests importing folders and other apps' exports in Chromium, with a real member. */
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { strToU8, zipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { soon } from '../cluster/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { assertAccessible, assertUsable, close, dropPaths, goTo, runCommand } from './browser.ts';
+import { setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const PICTURE = '<svg xmlns="http://www.w3.org/2000/svg" width="120" height="60"><circle cx="60" cy="30" r="25"/></svg>';
+const HOME = `---
+tags: [garden, spring]
+created: 2024-03-15T12:00:00Z
+---
+See [[Seeds]].
+
+- [x] Dig
+
+![[bed.svg]]
+`;
+
+const stage = setStage(1);
+
+function writeFolder(name: string, files: Readonly<Record<string, string | Uint8Array>>): string {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(stage.dir, name, path)), { recursive: true });
+    writeFileSync(join(stage.dir, name, path), content);
+  }
+  return join(stage.dir, name);
+}
+
+const keysIn = async (bucket: string): Promise<readonly string[]> =>
+  (await stage.member().ask('GET', `/v1/buckets/${bucket}/keys`)).json().keys.map(({ key }: { key: string }) => key);
+const runIn = (page: Page, state: string) => page.locator(`[data-testid=import-run][data-state=${state}]`);
+
+async function checkScreen(page: Page, name: string): Promise<void> {
+  await screenshotThemes(page, name);
+  await assertUsable(page, name);
+  const size = page.viewportSize() ?? assert.fail();
+  await page.setViewportSize({ width: 390, height: 800 });
+  await screenshotThemes(page, `${name}-narrow`);
+  assert.equal(await page.getByTestId('import-dialog').evaluate((one) => one.scrollWidth - one.clientWidth), 0, name);
+  await page.setViewportSize(size);
+}
+
+test('IM-107 a dropped folder is previewed, imported and undone', TIMEOUT, async () => {
+  const vault = writeFolder('Garden', {
+    'Home.md': HOME,
+    'Plans/Seeds.md': 'Beans',
+    'Attachments/bed.svg': PICTURE,
+    '.DS_Store': 'litter',
+    '.obsidian/app.json': '{}',
+  });
+  const opened = await stage.open('#/keys');
+  const { page } = opened;
+  await page.getByTestId('import-first').click();
+  await page.getByTestId('import-sources').filter({ hasText: 'Evernote' }).waitFor();
+  await checkScreen(page, 'moving-in-choose');
+  await page.getByTestId('import-guide').click();
+  await page.getByText('Export from the other app').waitFor();
+  await page.keyboard.press('Escape');
+
+  await dropPaths(page, page.getByTestId('import-first'), [vault]);
+  await page.getByTestId('import-now').waitFor();
+  assert.deepEqual(await page.getByTestId('import-count').allInnerTexts(), ['2 notes', '1 picture']);
+  await page.locator('[data-reason=system] summary').click();
+  await page.locator('[data-reason=system]').getByText('.DS_Store').waitFor();
+  await checkScreen(page, 'moving-in-preview');
+  assert.deepEqual(await keysIn('Garden'), []);
+  await page.getByTestId('import-folder-name').fill('Allotment');
+  await page.keyboard.press('Enter');
+  await runIn(page, 'done').waitFor();
+  await checkScreen(page, 'moving-in-done');
+  await page.getByTestId('import-open').click();
+
+  await page.getByTestId('key-row').filter({ hasText: 'Home' }).click();
+  const note = page.getByTestId('editor-text');
+  await soon(async () => assert.equal(await note.locator('img[src]').evaluate((one: HTMLImageElement) => one.naturalWidth), 120));
+  assert.deepEqual(await note.locator('.cm-tag').allInnerTexts(), ['#garden', '#spring']);
+  await note.focus();
+  assert.doesNotMatch(await note.innerText(), /---/, 'the cursor starts below the front matter');
+  await screenshotThemes(page, 'moving-in-note');
+  await assertAccessible(page, 'imported note');
+  await note.getByText('Seeds').click();
+  await note.filter({ hasText: 'Beans' }).waitFor();
+
+  await goTo(page, '#/keys/Allotment');
+  await runCommand(page, 'undo the last import');
+  await page.getByTestId('import-undo').click();
+  await runIn(page, 'undone').waitFor();
+  assert.deepEqual(await keysIn('Allotment'), []);
+  await close(opened);
+});
+
+test('IM-108 a dropped zip is kept or imported; damage is explained', TIMEOUT, async () => {
+  const zip = zipSync({ 'Bread.md': strToU8('Flour'), 'Soup.md': strToU8('Leek') });
+  const files = writeFolder('downloads', { 'Recipes.zip': zip, 'Broken.zip': zip.slice(0, -30) });
+  const headers = { 'content-type': 'text/markdown' };
+  await stage.member().ask('PUT', '/v1/buckets/Kitchen/keys/Bread.md', { headers, body: 'Rye' });
+  const opened = await stage.open('#/keys/Kitchen');
+  const { page } = opened;
+  const drop = (name: string) => dropPaths(page, page.getByTestId('key-row').first(), [join(files, name)]);
+  await drop('Recipes.zip');
+  await page.getByTestId('import-keep').waitFor();
+  await checkScreen(page, 'moving-in-ask');
+  await page.getByTestId('import-keep').click();
+  await page.getByTestId('key-row').filter({ hasText: 'Recipes.zip' }).waitFor();
+
+  await drop('Broken.zip');
+  await page.getByTestId('import-content').click();
+  await page.getByTestId('import-trouble').filter({ hasText: 'damaged' }).waitFor();
+  await checkScreen(page, 'moving-in-damaged');
+
+  await drop('Recipes.zip');
+  await page.getByTestId('import-into-open').check();
+  await page.getByTestId('import-changed').filter({ hasText: '1 item replaces' }).waitFor();
+  await checkScreen(page, 'moving-in-replacing');
+  await page.getByTestId('import-now').click();
+  await runIn(page, 'done').waitFor();
+  assert.deepEqual(await keysIn('Kitchen'), ['Bread.md', 'Recipes.zip', 'Soup.md']);
+  await close(opened);
+});
+
+test('IM-109 an import of many files outlasts the window', TIMEOUT, async () => {
+  const notes = Array.from({ length: 3_000 }, (_, index) => [`${index % 10}/${index}.md`, `Note ${index}`]);
+  const archive = writeFolder('Archive', Object.fromEntries(notes));
+  const opened = await stage.open('#/team');
+  const { page } = opened;
+  await dropPaths(page, page.getByTestId('nav-team'), [archive]);
+  await page.getByTestId('import-now').click();
+  await page.getByTestId('import-run').waitFor();
+  const isRunning = await runIn(page, 'importing').isVisible();
+  await page.reload();
+  assert.ok(isRunning, 'the window closed during the import');
+  await page.getByTestId('import-bar').waitFor();
+  await screenshotThemes(page, 'moving-in-bar');
+  await page.getByTestId('import-bar').filter({ hasText: '3,000 items were imported into “Archive”' }).waitFor();
+  await assertUsable(page, 'result of an import');
+  await page.getByTestId('import-bar-show').click();
+  await page.getByTestId('import-open').click();
+  await page.getByTestId('import-bar').waitFor({ state: 'detached' });
+  await close(opened);
+});
