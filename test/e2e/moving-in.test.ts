@@ -11,7 +11,8 @@ import { assertAccessible, assertUsable, close, dropPaths, goTo, runCommand } fr
 import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
-const PICTURE = '<svg xmlns="http://www.w3.org/2000/svg" width="120" height="60"><circle cx="60" cy="30" r="25"/></svg>';
+const PICTURE =
+  '<svg xmlns="http://www.w3.org/2000/svg" width="120" height="60"><circle cx="60" cy="30" r="25"/></svg>';
 const HOME = `---
 tags: [garden, spring]
 created: 2024-03-15T12:00:00Z
@@ -79,7 +80,9 @@ test('IM-107 a dropped folder is previewed, imported and undone', TIMEOUT, async
 
   await page.getByTestId('key-row').filter({ hasText: 'Home' }).click();
   const note = page.getByTestId('editor-text');
-  await soon(async () => assert.equal(await note.locator('img[src]').evaluate((one: HTMLImageElement) => one.naturalWidth), 120));
+  await soon(async () =>
+    assert.equal(await note.locator('img[src]').evaluate((one: HTMLImageElement) => one.naturalWidth), 120),
+  );
   assert.deepEqual(await note.locator('.cm-tag').allInnerTexts(), ['#garden', '#spring']);
   await note.focus();
   assert.doesNotMatch(await note.innerText(), /---/, 'the cursor starts below the front matter');

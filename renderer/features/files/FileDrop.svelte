@@ -29,7 +29,8 @@
 
   /** The folder in the menu that the pointer is over, or else the open one. */
   function placeAt({ target }: DragEvent): Place | null {
-    const bucket = target instanceof Element ? target.closest<HTMLElement>('[data-drop-bucket]')?.dataset['dropBucket'] : undefined;
+    const bucket =
+      target instanceof Element ? target.closest<HTMLElement>('[data-drop-bucket]')?.dataset['dropBucket'] : undefined;
     return bucket === undefined ? place : { bucket, folder: '' };
   }
 

@@ -96,11 +96,11 @@
     data-testid="import-file"
     onchange={chooseFile}
   />
-    <p class="file" data-testid="import-name">
-      <FileInput size={16} aria-hidden="true" /><span class="name">
-        {visible(file.name)}
-      </span>{#if setAside === null}<span class="size">{formatSize(file.bytes)}</span>{/if}
-    </p>
+  <p class="file" data-testid="import-name">
+    <FileInput size={16} aria-hidden="true" /><span class="name">
+      {visible(file.name)}
+    </span>{#if setAside === null}<span class="size">{formatSize(file.bytes)}</span>{/if}
+  </p>
   {#if file.isRunning}
     <div class="progress">
       {#if setAside === null}<Progress label={title} done={file.sent} of={file.bytes} />{/if}

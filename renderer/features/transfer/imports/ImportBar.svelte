@@ -26,7 +26,9 @@
     const run = runs.undoable;
     if (run === undefined) return undefined;
     const detail = destinationText(run);
-    return untrack(() => app.actions.offer([{ id: 'last-import', label: t('lastImport'), detail, run: () => show(run) }]));
+    return untrack(() =>
+      app.actions.offer([{ id: 'last-import', label: t('lastImport'), detail, run: () => show(run) }]),
+    );
   });
 
   function stop({ id }: FileImport): void {

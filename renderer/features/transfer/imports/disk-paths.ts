@@ -3,7 +3,7 @@ import type { Picked } from '../../../context/overlays.svelte.ts';
 
 /** Returns `null` if an item is not on disk, such as a pasted picture. */
 export async function diskPathsOf(items: readonly Picked[]): Promise<readonly string[] | null> {
-  const files = items.map(({ file, folder }) => file ?? ('createReader' in folder ? undefined : folder[0]));
+  const files = items.map(({ file, folder }) => (folder === undefined || 'createReader' in folder ? file : folder[0]));
   const { port1, port2 } = new MessageChannel();
   const found = await new Promise<readonly string[]>((resolve) => {
     port1.addEventListener('message', ({ data }: MessageEvent<readonly string[]>) => resolve(data));

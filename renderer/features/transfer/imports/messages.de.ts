@@ -4,7 +4,8 @@ import type { t } from './messages.ts';
 export default {
   importing: {
     title: 'Importieren',
-    chooseHint: 'Wählen Sie Dateien oder einen Ordner, oder legen Sie sie hier ab. Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
+    chooseHint:
+      'Wählen Sie Dateien oder einen Ordner, oder legen Sie sie hier ab. Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
     sourceName: `{ $source ->
       [notion] Notion
       [evernote] Evernote
@@ -33,7 +34,8 @@ export default {
     close: 'Schließen',
 
     askTitle: 'Importieren oder als Datei behalten?',
-    askWord: 'Beim Import wird ein Word-Dokument zu einer Notiz mit Text, Tabellen und Bildern. Schriften und Seitenlayout werden nicht übernommen.',
+    askWord:
+      'Beim Import wird ein Word-Dokument zu einer Notiz mit Text, Tabellen und Bildern. Schriften und Seitenlayout werden nicht übernommen.',
     askArchive: 'Der Import übernimmt die enthaltenen Notizen, Bilder und Dateien. Sie sehen zuerst eine Vorschau.',
     askKeep: 'Eine Datei, die Sie behalten, kommt unverändert in „{ $folder }“.',
     keepFiles: `{ $count ->
@@ -152,8 +154,10 @@ export default {
 
     notImported: 'Nicht importiert',
     failed: 'Das hat nicht geklappt',
-    unreadable: '„{ $name }“ lässt sich nicht lesen: gesperrt, oder inzwischen verschoben oder geändert. Wählen Sie die Dateien erneut.',
-    interrupted: 'Ringleaf wurde neu gestartet, oder die Vorschau war zu lange geöffnet. Wählen Sie die Dateien erneut.',
+    unreadable:
+      '„{ $name }“ lässt sich nicht lesen: gesperrt, oder inzwischen verschoben oder geändert. Wählen Sie die Dateien erneut.',
+    interrupted:
+      'Ringleaf wurde neu gestartet, oder die Vorschau war zu lange geöffnet. Wählen Sie die Dateien erneut.',
 
     imports: 'Importe',
     state: `{ $state ->

@@ -31,7 +31,8 @@ export const t = translator('importing', {
   close: 'Close',
 
   askTitle: 'Import, or keep as a file?',
-  askWord: 'Importing turns a Word document into a note with its text, tables and pictures. Fonts and page layout do not come along.',
+  askWord:
+    'Importing turns a Word document into a note with its text, tables and pictures. Fonts and page layout do not come along.',
   askArchive: 'Importing brings in the notes, pictures and files that are inside. You see a preview first.',
   askKeep: 'A file that you keep goes into “{ $folder }” unchanged.',
   keepFiles: `{ $count ->

@@ -70,7 +70,9 @@ test('IM-106 front matter shows as properties, except at the cursor', () => {
   assert.equal(read(`${front}|**b**`), '\n▢\n▢▢\n▢▢\n▢**1**\n▢▢\n▢[[Home]]\n  deep: 1\n\n**b**');
   assert.equal(read(`${front.replace('size', 'si|ze')}**b**`), `${front}b`);
   assert.deepEqual(
-    propertiesOf(front).flatMap((one) => (one === undefined ? [] : [`${one.label}|${one.tags.join()}|${one.text ?? ''}`])),
+    propertiesOf(front).flatMap((one) =>
+      one === undefined ? [] : [`${one.label}|${one.tags.join()}|${one.text ?? ''}`],
+    ),
     ['Tags||', '|a|', '|b,c|b c', 'size||', 'to||x, y, z', 'up||'],
   );
   assert.match(propertiesOf('created: 2024-03-15T12:00:00Z')[0]?.text ?? '', /Mar.* 2024/);

@@ -35,9 +35,7 @@ const fileOf = (name: string, text = name, webkitRelativePath = ''): File =>
   Object.assign(new File([text], name), { webkitRelativePath });
 const named = (...names: string[]): readonly Picked[] => pickedIn(names.map((name) => fileOf(name)));
 const folderOf = (name: string, files: readonly (readonly [string, string])[]): readonly Picked[] =>
-  pickedIn(
-    files.map(([path, text]) => fileOf(path, text, `${name}/${path}`)),
-  );
+  pickedIn(files.map(([path, text]) => fileOf(path, text, `${name}/${path}`)));
 
 /** An import into the bucket `Taken` replaces one key. */
 function member() {
@@ -122,7 +120,13 @@ test('IM-103 nothing is replaced that no preview has shown', async () => {
   assert.equal(await draft.run(), null);
   assert.equal((await draft.run())?.state, 'importing');
   await draft.discard();
-  assert.deepEqual(calls, ['open Vault/', 'preview Vault/', 'preview Notes/2026/Vault/', 'preview Taken/', 'run Taken/']);
+  assert.deepEqual(calls, [
+    'open Vault/',
+    'preview Vault/',
+    'preview Notes/2026/Vault/',
+    'preview Taken/',
+    'run Taken/',
+  ]);
   assert.equal(uploads.length, 1);
 });
 
@@ -156,7 +160,10 @@ test('IM-105 a later window shows a result until it is seen', async () => {
       { ...OPENED, state },
       { ...OPENED, id: 'of a script', state: 'done' },
     ];
-    const api = { fileImports: () => Promise.resolve({ imports }), awaitFileImport: () => new Promise<never>(() => {}) };
+    const api = {
+      fileImports: () => Promise.resolve({ imports }),
+      awaitFileImport: () => new Promise<never>(() => {}),
+    };
     const runs = new ImportRuns(api, storage);
     await runs.refresh();
     return runs;
