@@ -7,15 +7,16 @@
 
   /** Losses come first, and things that nobody misses last. */
   const RANKS: Readonly<Record<LeftOutReason, number>> = {
-    damaged: 0,
-    encrypted: 1,
-    missing: 2,
-    size: 3,
-    name: 4,
-    unsupported: 5,
-    link: 6,
-    deleted: 7,
-    system: 8,
+    truncated: 0,
+    damaged: 1,
+    encrypted: 2,
+    missing: 3,
+    size: 4,
+    name: 5,
+    unsupported: 6,
+    link: 7,
+    deleted: 8,
+    system: 9,
   };
 
   let { of }: { of: FileImport } = $props();
@@ -35,18 +36,18 @@
 
 {#if of.failed > 0}
   <details class="failed" open={of.failed <= 3} data-testid="import-failures">
-    <summary>{t('failures', { count: of.failed })}</summary>
+    <summary>{t(of.state === 'undone' ? 'undoFailures' : 'failures', { count: of.failed })}</summary>
     {@render list(
       of.failures.map((failure) => t('failure', { name: visible(failure.key), cause: errorText(failure) })),
       of.failed,
     )}
   </details>
 {/if}
-{#if groups.length > 0}
+{#if groups.length > 0 && of.state !== 'undone'}
   <section aria-labelledby="import-left-out" data-testid="import-left-out">
     <h3 id="import-left-out">{t('leftOut')}</h3>
     {#each groups as [reason, count] (reason)}
-      <details data-reason={reason}>
+      <details class={{ failed: reason === 'truncated' }} data-reason={reason}>
         <summary>{t(`leftOut_${reason}`, { count })}</summary>
         {@render list(
           of.leftOut.filter((one) => one.reason === reason).map(({ name }) => visible(name)),

@@ -20,7 +20,10 @@
   let refusal = $state<string | null>(null);
   const error = $derived(refusal ?? (run.error === undefined ? null : errorText(run.error)));
   const isPartial = $derived(run.state === 'done' && run.failed > 0);
-  const title = $derived(isPartial ? t('partlyImported') : t('state', { state: run.state }));
+  const title = $derived.by(() => {
+    if (run.state === 'undone' && run.failed > 0) return t('partlyUndone');
+    return isPartial ? t('partlyImported') : t('state', { state: run.state });
+  });
   const close = (): void => app.overlays.close();
 
   $effect(() => {
@@ -60,7 +63,7 @@
       <p data-testid="import-kept">{t('kept', { count: run.kept ?? 0 })}</p>
     {/if}
   </div>
-  {#if !isRunning(run) && run.state !== 'undone'}<LeftOut of={run} />{/if}
+  {#if !isRunning(run)}<LeftOut of={run} />{/if}
   {#snippet footer()}
     {#if run.state === 'importing'}
       <Button data-testid="import-stop" onclick={() => void call('stopFileImport')}>{t('stop')}</Button>
@@ -68,7 +71,7 @@
     {#if isUndoable(run)}
       <Button data-testid="import-undo" onclick={() => void call('undoFileImport')}>{t('undo')}</Button>
     {/if}
-    {#if run.state === 'stopped'}
+    {#if run.state === 'stopped' || run.state === 'failed'}
       <Button data-testid="import-resume" onclick={() => void call('runFileImport')}>{t('resume')}</Button>
     {/if}
     {#if isUndoable(run)}

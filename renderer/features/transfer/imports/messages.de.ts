@@ -109,6 +109,10 @@ export default {
     import: 'Importieren',
 
     leftOut: 'Nicht übernommen',
+    leftOut_truncated: `{ $count ->
+      [one] 1 Datei endet zu früh, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
+     *[other] { $count } Dateien enden zu früh, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
+    }`,
     leftOut_damaged: `{ $count ->
       [one] 1 Element ist beschädigt und nicht lesbar
      *[other] { $count } Elemente sind beschädigt und nicht lesbar
@@ -149,6 +153,10 @@ export default {
       [one] 1 Element lässt sich nicht importieren
      *[other] { $count } Elemente lassen sich nicht importieren
     }`,
+    undoFailures: `{ $count ->
+      [one] 1 Element ließ sich nicht zurücksetzen
+     *[other] { $count } Elemente ließen sich nicht zurücksetzen
+    }`,
     failure: '{ $name }: { $cause }',
     andMore: 'und { $count } weitere',
 
@@ -169,6 +177,7 @@ export default {
      *[failed] Import fehlgeschlagen
     }`,
     partlyImported: 'Teilweise importiert',
+    partlyUndone: 'Teilweise rückgängig gemacht',
     importingInto: 'Import in „{ $folder }“: { $done } von { $total }',
     undoingIn: 'Import in „{ $folder }“ wird rückgängig gemacht: { $done } von { $total }',
     goesOn: 'Sie können diesen Dialog schließen und weiterarbeiten. Der Vorgang läuft im Hintergrund weiter.',
@@ -185,6 +194,8 @@ export default {
      *[other] Der Import in „{ $folder }“ endete nach { $count } Elementen.
     }`,
     undoneIn: 'Der Import in „{ $folder }“ wurde rückgängig gemacht.',
+    partlyUndoneIn:
+      'Der Import in „{ $folder }“ wurde nur teilweise rückgängig gemacht. Versuchen Sie es für den Rest erneut.',
     replaced: `{ $count ->
       [one] 1 Element hat ein gleichnamiges ersetzt.
      *[other] { $count } Elemente haben gleichnamige ersetzt.

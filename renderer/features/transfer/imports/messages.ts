@@ -106,6 +106,10 @@ export const t = translator('importing', {
   import: 'Import',
 
   leftOut: 'Left out',
+  leftOut_truncated: `{ $count ->
+    [one] 1 file ends too early, so its last notes are missing. Export it again.
+   *[other] { $count } files end too early, so their last notes are missing. Export them again.
+  }`,
   leftOut_damaged: `{ $count ->
     [one] 1 item is damaged and cannot be read
    *[other] { $count } items are damaged and cannot be read
@@ -146,6 +150,10 @@ export const t = translator('importing', {
     [one] 1 item cannot be imported
    *[other] { $count } items cannot be imported
   }`,
+  undoFailures: `{ $count ->
+    [one] 1 item could not be put back
+   *[other] { $count } items could not be put back
+  }`,
   failure: '{ $name }: { $cause }',
   andMore: 'and { $count } more',
 
@@ -164,6 +172,7 @@ export const t = translator('importing', {
    *[failed] Import failed
   }`,
   partlyImported: 'Partly imported',
+  partlyUndone: 'Partly undone',
   importingInto: 'Importing into “{ $folder }”: { $done } of { $total }',
   undoingIn: 'Undoing the import into “{ $folder }”: { $done } of { $total }',
   goesOn: 'You can close this and keep working. It goes on in the background.',
@@ -180,6 +189,7 @@ export const t = translator('importing', {
    *[other] The import into “{ $folder }” stopped after { $count } items.
   }`,
   undoneIn: 'The import into “{ $folder }” is undone.',
+  partlyUndoneIn: 'The import into “{ $folder }” is only partly undone. Undo it again for the rest.',
   replaced: `{ $count ->
     [one] 1 item replaced one with the same name.
    *[other] { $count } items replaced others with the same name.

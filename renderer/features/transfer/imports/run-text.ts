@@ -13,7 +13,7 @@ export function runText(run: FileImport): string {
   const folder = destinationText(run);
   if (state === 'importing') return t('importingInto', { folder, done, total });
   if (state === 'undoing') return t('undoingIn', { folder, done, total });
-  if (state === 'undone') return t('undoneIn', { folder });
+  if (state === 'undone') return t(run.failed > 0 ? 'partlyUndoneIn' : 'undoneIn', { folder });
   if (state !== 'done') return t('stoppedIn', { folder, count: written });
   return run.failed > 0
     ? t('partlyImportedInto', { folder, count: written, failed: run.failed })

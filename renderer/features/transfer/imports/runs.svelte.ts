@@ -76,7 +76,9 @@ export function isRunning({ state }: FileImport): boolean {
   return state === 'importing' || state === 'undoing';
 }
 
-export function isUndoable({ state, written }: FileImport): boolean {
+/** An undo that failed for some keys can be repeated. */
+export function isUndoable({ state, written, failed }: FileImport): boolean {
+  if (state === 'undone') return failed > 0;
   return written > 0 && (state === 'done' || state === 'stopped' || state === 'failed');
 }
 
