@@ -48,7 +48,7 @@ export class Imports {
     for (const name of await readdir(imports.#root).catch(() => [])) {
       const folder = join(imports.#root, name);
       const record = await loadRecord(folder);
-      if (record?.team !== team.id) void rm(folder, { recursive: true, force: true }).catch(() => undefined);
+      if (record?.team !== team.id) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
       else imports.#jobs.set(record.info.id, new ImportJob(team, folder, record));
     }
     for (const job of imports.#jobs.values()) job.resume(ready);

@@ -23,16 +23,16 @@ export interface ReadOptions {
   readonly signal: AbortSignal;
   readonly onSteps: (count: number) => void;
   readonly heapMibMax?: number;
-  /** The worker is ended if it reads no byte and yields no item for this long. */
-  readonly silentSecondsMax?: number;
 }
 
+/** The worker is ended if it reads no byte and yields no item for this long. */
+const SILENT_SECONDS_MAX = 120;
 /** In the bundle, all scripts are in one folder. */
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './read-worker.ts' : './import-worker.js', import.meta.url);
 
 /** Resolves once the worker has ended. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`, or the signal's reason. */
 export async function readInWorker(job: ReadJob, options: ReadOptions): Promise<PlanSummary> {
-  const { signal, onSteps, heapMibMax = 1_024, silentSecondsMax = 120 } = options;
+  const { signal, onSteps, heapMibMax = 1_024 } = options;
   signal.throwIfAborted();
   const worker = new Worker(SCRIPT, { workerData: job, resourceLimits: { maxOldGenerationSizeMb: heapMibMax } });
   const { promise, resolve, reject } = Promise.withResolvers<PlanSummary>();
@@ -41,8 +41,8 @@ export async function readInWorker(job: ReadJob, options: ReadOptions): Promise<
   let silentSeconds = 0;
   const timer = setInterval(() => {
     silentSeconds += 1;
-    if (silentSeconds > silentSecondsMax)
-      reject(new ApiError('BAD_REQUEST', t.phrase('stalled', { seconds: silentSecondsMax })));
+    if (silentSeconds > SILENT_SECONDS_MAX)
+      reject(new ApiError('BAD_REQUEST', t.phrase('stalled', { seconds: SILENT_SECONDS_MAX })));
   }, 1_000);
   signal.addEventListener('abort', abort);
   worker.on('message', (message: ReadMessage) => {

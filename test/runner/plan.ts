@@ -50,6 +50,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/cli/cli.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/exports/zip.test.ts',
+      'test/unit/main/imports/imports.test.ts',
       'test/unit/main/member/own-records.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
