@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import WebSocket from 'ws';
 import { TIMEOUT } from '../patience.ts';
+import { zipOf } from '../unit/main/imports/archives.ts';
 import { removeDir, soon, startMember, temporaryDir, until } from './member-harness.ts';
 import type { Answer, RunningMember } from './member-harness.ts';
 import { Conformance } from './openapi-conformance.ts';
@@ -227,6 +229,18 @@ test('DM-161 responses fit the document: records, columns and spreadsheets', TIM
   await send(`GET /v1/exports/${exported.id}`);
   await send(`POST /v1/exports/${exported.id}/stop`);
   await send('GET /v1/exports');
+  const archive = {
+    body: zipOf([{ name: 'a.md' }, { name: '../b.md' }]),
+    headers: { 'content-type': 'application/octet-stream' },
+  };
+  await send(`POST /v1/imports/${(await json(`POST ${STOCK}/import?prefix=zip`, archive)).id}/undo`);
+  const previewed = await json('POST /v1/imports', {
+    body: { bucket: 'stock', paths: [await mkdtemp(join(dir, 'empty-'))], dryRun: true },
+  });
+  await until('the preview is ready', async () => (await json(`GET /v1/imports/${previewed.id}`)).state === 'preview');
+  await send(`POST /v1/imports/${previewed.id}/run`);
+  await send(`POST /v1/imports/${previewed.id}/stop`);
+  await send('GET /v1/imports');
   const { text } = await send('GET /v1/export?bucket=stock');
   await send('POST /v1/import?dryRun=true', {
     body: `${text}{}\n`,

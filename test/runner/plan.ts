@@ -78,6 +78,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/departures.test.ts',
       'test/cluster/exports.test.ts',
       'test/cluster/file-text.test.ts',
+      'test/cluster/imports.test.ts',
       'test/cluster/local-copies.test.ts',
       'test/cluster/mirror.test.ts',
       'test/cluster/old-backup.test.ts',

@@ -34,7 +34,15 @@ export function zipOf(files: readonly ZipFile[], isZip64 = false): Buffer {
     const [path, bytes] = [Buffer.from(name), Buffer.from(content)];
     const packed = method === 8 ? deflateRawSync(bytes) : bytes;
     const { declaredSize = bytes.length, checksum = crc32(bytes), overlaps = false } = lies;
-    const facts = fields([2, 45], [2, flags], [2, method], [4, 0], [4, checksum], [4, packed.length], [4, declaredSize]);
+    const facts = fields(
+      [2, 45],
+      [2, flags],
+      [2, method],
+      [4, 0],
+      [4, checksum],
+      [4, packed.length],
+      [4, declaredSize],
+    );
     const offset = overlaps ? 0 : end;
     const extra = isZip64 ? fields([2, 1], [2, 8], [8, offset]) : Buffer.alloc(0);
     const place = fields([2, path.length], [2, extra.length], [8, 0], [2, mode], [4, isZip64 ? 0xffffffff : offset]);

@@ -24,13 +24,19 @@ import { folderWith } from './folders.ts';
 
 const LARGE = randomBytes(1_200_000).toString('hex');
 const at = (key: string) => ({ bucket: 'b', key });
-const notes = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, n) => [`${1_000 + n}.md`, `${n}`]));
+const notes = (count: number) =>
+  Object.fromEntries(Array.from({ length: count }, (_, n) => [`${1_000 + n}.md`, `${n}`]));
 const numbers = ({ state, written, changed, unchanged, failed }: FileImport) =>
   `${state}: ${written} written, ${changed} changed, ${unchanged} unchanged, ${failed} failed`;
 
 async function setUp(t: TestContext) {
   const office = new Office(t, 'people');
-  const team: ImportTeam = { id: 'team', engine: office.ada.engine as Engine, files: office.ada.files, log: assert.fail };
+  const team: ImportTeam = {
+    id: 'team',
+    engine: office.ada.engine as Engine,
+    files: office.ada.files,
+    log: assert.fail,
+  };
   const open = async (dataDir = office.dataDir): Promise<Imports> => {
     const opened = await Imports.open(team, dataDir, Promise.resolve());
     t.after(() => opened.close(false));
@@ -201,7 +207,9 @@ test('IM-15 columns, views and further versions are imported and undone', async 
 });
 
 test('IM-16 reading that exceeds its memory ends with that cause', async (t) => {
-  const source = folderWith(t, { 'a.zip': zipOf(Array.from({ length: 60_000 }, (_, n) => ({ name: `${n}`, method: 0 }))) });
+  const source = folderWith(t, {
+    'a.zip': zipOf(Array.from({ length: 60_000 }, (_, n) => ({ name: `${n}`, method: 0 }))),
+  });
   const job = { given: { paths: [join(source, 'a.zip')] }, folder: folderWith(t), bucket: 'b', prefix: '' };
   const options = { signal: new AbortController().signal, onSteps: () => undefined };
   await assert.rejects(readInWorker(job, { ...options, heapMibMax: 32 }), { message: /more than 32 MiB of memory/ });

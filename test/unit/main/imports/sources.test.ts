@@ -49,7 +49,13 @@ test('IM-3 the names of a zip archive are decoded, normalized and made distinct'
   ];
   for (const isZip64 of [false, true])
     assert.deepEqual(await readFile(t, Buffer.concat([zipOf(entries, isZip64), Buffer.from('<html>')])), {
-      files: { 'Bläu.md': 'unflagged', 'Grün.md': 'CP437', 'a/b (2).md': 'again', 'a/b.md': 'backslash', 'empty.md': '' },
+      files: {
+        'Bläu.md': 'unflagged',
+        'Grün.md': 'CP437',
+        'a/b (2).md': 'again',
+        'a/b.md': 'backslash',
+        'empty.md': '',
+      },
       leftOut: ['link link', 'name ../up.md', 'system __MACOSX'],
     });
 });
