@@ -78,6 +78,12 @@
   {/if}
 {/snippet}
 
+{#snippet openBackups()}
+  {#if app.router.route.screen !== 'settings'}
+    <Button data-testid="show-backups" onclick={() => app.router.go({ screen: 'settings' })}>{t('backups')}</Button>
+  {/if}
+{/snippet}
+
 {#if app.connection !== 'open'}
   <Banner tone="danger" testid="engine-lost">
     <strong>{app.connectionLostText}</strong>
@@ -164,7 +170,14 @@
 {/if}
 {#each warnings as warning, index (index)}
   {@const isAboutSpace = app.status?.disk.low?.includes(app.status.warnings[index] ?? '')}
-  <Banner tone="warn" testid="warning" {...isAboutSpace && { actions: openSpace }}>{warning}</Banner>
+  {@const isAboutBackups = app.status?.warnings[index] === visible(app.status?.backup?.warning ?? '')}
+  <Banner
+    tone="warn"
+    testid="warning"
+    {...(isAboutSpace || isAboutBackups) && { actions: isAboutBackups ? openBackups : openSpace }}
+  >
+    {warning}
+  </Banner>
 {/each}
 {#if newer !== null && newer.release !== dismissedRelease && !app.isPhone}
   <Banner tone="info" testid="newer-release">

@@ -70,13 +70,14 @@
         <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>
           {t('writeNote')}
         </Button>
-        {#if !app.isPhone}<Button
-            variant="ghost"
-            data-testid="import-first"
-            onclick={() => app.overlays.show('import')}
-          >
+        {#if !app.isPhone}
+          <Button variant="ghost" data-testid="import-first" onclick={() => app.overlays.show('import')}>
             {t('importFirstFile')}
-          </Button>{/if}
+          </Button>
+          <Button variant="ghost" data-testid="restore-first" onclick={() => app.overlays.show('restore-backup')}>
+            {t('restoreBackup')}
+          </Button>
+        {/if}
       {/snippet}
     </EmptyState>
   {/if}

@@ -43,6 +43,7 @@
   const importing = () => import('../features/transfer/imports/ImportDialog.svelte');
   const importBar = () => import('../features/transfer/imports/ImportBar.svelte');
   const backup = () => import('../features/transfer/BackupDialog.svelte');
+  const restoring = () => import('../features/backups/RestoreDialog.svelte');
   const help = () => import('./help/HelpDialog.svelte');
   const guide = () => import('./help/GuideDrawer.svelte');
   const invite = () => import('../features/team/InviteDialog.svelte');
@@ -107,6 +108,10 @@
 {:else if app.overlays.open === 'labels'}
   <Later load={labels}>
     {#snippet children(LabelsDialog)}<LabelsDialog {...app.overlays.labels} />{/snippet}
+  </Later>
+{:else if app.overlays.open === 'restore-backup'}
+  <Later load={restoring}>
+    {#snippet children(RestoreDialog)}<RestoreDialog />{/snippet}
   </Later>
 {:else if app.overlays.open === 'export'}
   <Later load={exporting}>

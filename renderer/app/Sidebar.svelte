@@ -19,6 +19,7 @@
   const app = getApp();
   const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isMenuEntryOnPhone(line)) : MENU);
   const dueLink = import('./DueLink.svelte');
+  const backupLine = () => import('../features/backups/BackupLine.svelte');
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 
@@ -72,6 +73,10 @@
   <div class="bottom">
     <!-- The footer describes the computer, which is irrelevant on a phone. -->
     {#if !app.isPhone}<StatusFooter />{/if}
+    {#if app.status?.backup}
+      {@const { backup } = app.status}
+      {#await backupLine() then line}<line.default {backup} />{:catch}<!-- Settings has it too. -->{/await}
+    {/if}
     <div class="tools">
       <IconButton
         label={t('switchTheme', { theme: app.theme.choice })}

@@ -79,6 +79,8 @@ function globalActions(
       ? []
       : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showRestore(bucket, null))]),
     action('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
+    action('backups', t('backups'), t('backupsDetail'), () => router.go({ screen: 'settings' })),
+    action('restore-backup', t('restoreBackup'), t('backups'), () => overlays.show('restore-backup')),
     ...(isRemoved
       ? [action('rejoin', t('rejoin'), t('teamGroup'), () => overlays.show('rejoin'))]
       : [

@@ -13,6 +13,7 @@ export type Overlay =
   | 'new-folder'
   | 'export'
   | 'import'
+  | 'restore-backup'
   | 'doctor'
   | 'labels'
   | null;
@@ -38,6 +39,14 @@ export interface ImportRequest {
   /** Shows this import's progress or result. */
   readonly id?: string;
 }
+
+/** A daily backup, which the member reads from its folder. `name` describes it. */
+export interface DailyBackup {
+  readonly name: string;
+  readonly backup: { readonly file: string; readonly passphrase?: string };
+}
+
+export type BackupSource = File | SetAsideStore | DailyBackup;
 
 export class Overlays {
   open = $state<Overlay>(null);
@@ -71,8 +80,8 @@ export class Overlays {
     readonly keys: readonly string[] | null;
     readonly gone?: Restore;
   } | null>(null);
-  /** The backup file, or the archived store of this device, that is being imported. */
-  backup = $state.raw<File | SetAsideStore | null>(null);
+  /** The backup, or the archived store of this device, that is being imported. */
+  backup = $state.raw<BackupSource | null>(null);
   /** `null` if the import dialog starts by asking for files. */
   importing = $state.raw<ImportRequest | null>(null);
   /** The page that the guide opens with. `null` for its contents. */
@@ -91,7 +100,7 @@ export class Overlays {
     this.open = overlay;
   }
 
-  showBackup(source: File | SetAsideStore): void {
+  showBackup(source: BackupSource): void {
     if (this.#holds > 0) return;
     this.show('import');
     this.backup = source;
@@ -200,7 +209,7 @@ export class Overlays {
   }
 
   close(): void {
-    [this.open, this.sheet, this.restore] = [null, null, null];
+    [this.open, this.sheet, this.restore, this.backup] = [null, null, null, null];
   }
 }
 

@@ -142,6 +142,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/everywhere.test.ts',
       'test/e2e/files.test.ts',
       'test/e2e/forms.test.ts',
+      'test/e2e/backups.test.ts',
       'test/e2e/formulas.test.ts',
       'test/e2e/hostile.test.ts',
       'test/e2e/inviting.test.ts',

@@ -3,6 +3,7 @@
   import { ChevronRight, HardDrive, Wrench } from '@lucide/svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
+  import BackupsSection from '../backups/BackupsSection.svelte';
   import DesktopSection from './DesktopSection.svelte';
   import NamesSection from './NamesSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
@@ -12,6 +13,7 @@
 
 <SettingsPage title={t('settings')} testid="settings">
   <NamesSection />
+  <BackupsSection />
   <AppearanceSection />
   <DesktopSection />
   <a class="door" href={hrefOf({ screen: 'space' })} data-testid="open-space">

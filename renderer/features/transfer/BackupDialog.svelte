@@ -1,6 +1,6 @@
 <script lang="ts">
   /**
-   * Imports a backup file or an archived store of this device: a dry run first, then the import, both with progress.
+   * Imports a backup file, a daily backup or an archived store: a dry run first, then the import, both with progress.
    */
   import { FileInput } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';

@@ -1,12 +1,13 @@
 /**
  * Imports a backup file, after a dry run. The file is sent in pieces as the member has room for them, so memory use
- * does not depend on its size. An archived store of this device is imported the same way, but the member reads it
+ * does not depend on its size. An archived store or a daily backup is imported the same way, but the member reads it
  * directly.
  */
-import type { Api, ImportPart, ImportReport, SetAsideStore } from '../../../main/contract/index.ts';
+import type { Api, ImportPart, ImportReport } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
 import { fatalImportError, transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
+import type { BackupSource } from '../../context/overlays.svelte.ts';
 import { t } from './messages.ts';
 
 export type ImportStage = 'idle' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
@@ -16,7 +17,7 @@ const PIECE_BYTES = 256 * 1024;
 
 export class BackupImport {
   readonly #api: ImportApi;
-  #source: File | SetAsideStore | null = null;
+  #source: BackupSource | null = null;
   #isStopping = false;
   stage = $state<ImportStage>('idle');
   name = $state('');
@@ -37,10 +38,10 @@ export class BackupImport {
   }
 
   /** Starts a dry run. */
-  async check(source: File | SetAsideStore): Promise<void> {
+  async check(source: BackupSource): Promise<void> {
     if (source !== this.#source) this.bringsBack = false;
     this.#source = source;
-    [this.name, this.bytes] = 'folder' in source ? [source.folder, 0] : [source.name, source.size];
+    [this.name, this.bytes] = ['folder' in source ? source.folder : source.name, 'size' in source ? source.size : 0];
     await this.#run('checking', 'preview');
   }
 
@@ -67,13 +68,14 @@ export class BackupImport {
   async #run(during: 'checking' | 'importing', after: 'preview' | 'done'): Promise<void> {
     const source = this.#source;
     if (source === null || this.isRunning) return;
-    const file = 'folder' in source ? null : source;
+    const file = 'size' in source ? source : null;
     [this.stage, this.sent, this.report, this.trouble, this.#isStopping] = [during, 0, null, null, false];
     try {
       const { transferId } = await this.#api.startImport({
         dryRun: during === 'checking',
         ...(this.bringsBack && { bringBack: true }),
         ...('folder' in source && { from: source.folder }),
+        ...('backup' in source && { backup: source.backup }),
       });
       const end = await this.#send(file, transferId);
       this.stage = end === 'whole' ? after : 'stopped';
@@ -83,7 +85,7 @@ export class BackupImport {
     }
   }
 
-  /** @param file `null` for an archived store, which the member reads directly. */
+  /** @param file `null` if the member reads the source directly. */
   async #send(file: File | null, transferId: string): Promise<'whole' | 'stopped'> {
     for (let part: ImportPart | null = null; ;) {
       if (this.#isStopping) {

@@ -9,6 +9,7 @@ const ROOT = join(import.meta.dirname, '../../../..');
 /** Screens and dialogs that cannot be opened on a phone. */
 const ELSEWHERE = new RegExp(
   `^renderer/features/(${[
+    'backups/.*',
     'diagnostics/.*',
     'settings/.*',
     'team/.*',

@@ -1,0 +1,114 @@
+<script lang="ts">
+  /** Chooses the folder, the number of backups and the passphrase. */
+  import { untrack } from 'svelte';
+  import type { BackupState } from '../../../main/contract/index.ts';
+  import DiskFolderField from '../../context/DiskFolderField.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import type { BackupSettings } from './backup-settings.svelte.ts';
+  import { isFullPath } from './backup-text.ts';
+  import { t } from './messages.ts';
+
+  const KEEP_MAX = 1_000;
+  const PASSPHRASE_CHARS_MIN = 8;
+
+  interface Props {
+    settings: BackupSettings;
+    present: BackupState;
+    onClose: () => void;
+  }
+  const { settings, present, onClose }: Props = $props();
+  const id = $props.id();
+
+  const before = untrack(() => present);
+  let dir = $state(before.dir ?? '');
+  let keep = $state(String(before.keep));
+  let isProtected = $state(before.encrypted);
+  let passphrase = $state('');
+  let again = $state('');
+  let isSubmitted = $state(false);
+
+  const hasNewPassphrase = $derived(isProtected && (passphrase !== '' || !before.encrypted));
+  const errors = $derived({
+    dir: isFullPath(dir.trim()) ? null : t('folderNeeded'),
+    keep: /^[1-9]\d*$/.test(keep.trim()) && Number(keep) <= KEEP_MAX ? null : t('keepInvalid', { max: KEEP_MAX }),
+    passphrase:
+      hasNewPassphrase && passphrase.length < PASSPHRASE_CHARS_MIN
+        ? t('passphraseShort', { min: PASSPHRASE_CHARS_MIN })
+        : null,
+    again: isProtected && again !== passphrase ? t('passphrasesDiffer') : null,
+  });
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    isSubmitted = true;
+    if (Object.values(errors).some((error) => error !== null)) return;
+    // Sending the folder creates a set in it. Unless the user is answering a failure, that could hide a missing drive.
+    const isChosen = dir.trim() !== before.dir || before.error !== undefined;
+    const isSaved = await settings.save({
+      ...(isChosen && { dir: dir.trim() }),
+      keep: Number(keep),
+      ...(hasNewPassphrase && { passphrase }),
+      ...(before.encrypted && !isProtected && { passphrase: null }),
+    });
+    if (isSaved) onClose();
+  }
+</script>
+
+<Dialog open title={t('backups')} description={t('offHint')} testid="backup-form" {onClose}>
+  <form {id} onsubmit={(event) => void submit(event)}>
+    <DiskFolderField label={t('folder')} bind:value={dir} error={isSubmitted ? (errors.dir ?? settings.error) : null} />
+    <Field
+      label={t('keep')}
+      hint={t('keepHint')}
+      inputmode="numeric"
+      bind:value={keep}
+      error={isSubmitted ? errors.keep : null}
+      data-testid="backup-keep"
+    />
+    <label><input type="checkbox" bind:checked={isProtected} data-testid="backup-protect" />{t('protect')}</label>
+    {#if isProtected}
+      <Field
+        type="password"
+        label={t(before.encrypted ? 'newPassphrase' : 'passphrase')}
+        hint={t(hasNewPassphrase ? 'passphraseHint' : 'passphraseKept')}
+        bind:value={passphrase}
+        error={isSubmitted ? errors.passphrase : null}
+        data-testid="backup-passphrase"
+      />
+      <Field
+        type="password"
+        label={t('repeatPassphrase')}
+        bind:value={again}
+        error={isSubmitted ? errors.again : null}
+        data-testid="backup-again"
+      />
+    {/if}
+    {#if before.last !== null && (isProtected !== before.encrypted || dir.trim() !== before.dir)}
+      <p>{t('earlierStay')}</p>
+    {/if}
+  </form>
+  {#snippet footer()}
+    <Button onclick={onClose}>{t('cancel')}</Button>
+    <Button type="submit" form={id} variant="primary" busy={settings.isBusy} data-testid="backup-save">
+      {t('save')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+  label {
+    display: flex;
+    gap: var(--space-2);
+    align-items: baseline;
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,137 @@
+<script lang="ts">
+  /** The section of Settings for daily backups. */
+  import { onDestroy } from 'svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { errorText } from '../../client/error-text.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { notify } from '../../ui/notices.ts';
+  import { relativeTime } from '../../ui/time.ts';
+  import BackupForm from './BackupForm.svelte';
+  import { BackupSettings } from './backup-settings.svelte.ts';
+  import { backupLabel } from './backup-text.ts';
+  import { t } from './messages.ts';
+
+  const REFRESH_MS = 1_500;
+
+  const app = getApp();
+  const settings = new BackupSettings(app.client, () => void app.refreshTeam());
+  void settings.refresh();
+  const timer = setInterval(() => void (document.hidden || settings.refresh()), REFRESH_MS);
+  onDestroy(() => clearInterval(timer));
+
+  let isEditing = $state(false);
+  const current = $derived(settings.state);
+  const isOn = $derived(typeof current?.dir === 'string');
+  const isRunning = $derived(settings.isBusy || current?.running !== undefined);
+  const error = $derived((isEditing ? null : settings.error) ?? (current?.error && errorText(current.error)));
+  const headline = $derived.by(() => {
+    if (!isOn) return t('off');
+    if (!current?.last) return t('none');
+    return t('last', { time: relativeTime(Date.parse(current.last.at), app.clock.nowMs) });
+  });
+  const detail = $derived.by(() => {
+    if (!isOn) return t('offHint');
+    if (current?.running !== undefined) return t('runningCount', { count: current.running.keys });
+    if (!current?.last) return '';
+    const { complete, withoutContents } = current.last;
+    if (withoutContents !== undefined) return t('withoutContents', { count: withoutContents });
+    return t(complete ? 'checked' : 'lastIncomplete');
+  });
+
+  function closeForm(): void {
+    isEditing = false;
+    settings.error = null;
+  }
+
+  async function switchOff(): Promise<void> {
+    if (await settings.switchOff()) notify('info', t('switchedOff'));
+    document.querySelector<HTMLElement>('[data-testid="backup-change"]')?.focus();
+  }
+</script>
+
+{#if current !== null}
+  <section aria-labelledby="settings-backups" data-testid="settings-backups">
+    <h2 id="settings-backups">{t('backups')}</h2>
+    <div class="card">
+      <div>
+        <p class="headline" role="status" data-testid="backup-state">{headline}</p>
+        <p>{detail}</p>
+        {#if current.dir !== null}
+          <p>{t(current.encrypted ? 'whereEncrypted' : 'where', { dir: visible(current.dir) })}</p>
+        {/if}
+      </div>
+      {#if error}<p class="error" role="alert" data-testid="backup-error">{visible(error)}</p>{/if}
+      <div class="actions">
+        {#if isOn}
+          <!-- A disabled button would lose the focus. -->
+          <Button
+            variant="primary"
+            aria-disabled={isRunning}
+            data-testid="backup-now"
+            onclick={() => void (isRunning || settings.run())}
+          >
+            {t(isRunning ? 'running' : 'runNow')}
+          </Button>
+        {/if}
+        <Button variant={isOn ? 'secondary' : 'primary'} data-testid="backup-change" onclick={() => (isEditing = true)}>
+          {t(isOn ? 'change' : 'setUp')}
+        </Button>
+        <Button data-testid="backup-restore" onclick={() => app.overlays.show('restore-backup')}>{t('restore')}</Button>
+        {#if isOn}
+          <Button variant="ghost" data-testid="backup-off" onclick={() => void switchOff()}>{t('switchOff')}</Button>
+        {/if}
+      </div>
+      {#if settings.listed.length > 0}
+        <details data-testid="backup-list">
+          <summary>{t('listed', { count: settings.listed.length })}</summary>
+          <ul>
+            {#each settings.listed as backup (backup.file)}<li>{backupLabel(backup, settings.listed)}</li>{/each}
+          </ul>
+        </details>
+      {/if}
+    </div>
+  </section>
+  {#if isEditing}<BackupForm {settings} present={current} onClose={closeForm} />{/if}
+{/if}
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  .card {
+    display: grid;
+    gap: var(--space-3);
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  p,
+  details {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  .headline {
+    color: var(--text);
+    font-size: inherit;
+    font-weight: var(--weight-medium);
+  }
+  .error {
+    color: var(--danger);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  summary {
+    cursor: pointer;
+  }
+  ul {
+    padding: var(--space-2) 0 0 var(--space-4);
+    font-variant-numeric: tabular-nums;
+    list-style: none;
+  }
+</style>

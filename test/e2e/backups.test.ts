@@ -1,0 +1,64 @@
+/** Tests daily backups in the window. */
+import assert from 'node:assert/strict';
+import { mkdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { assertUsable, close, goTo } from './browser.ts';
+import { ALONE, setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const NOTE = '/v1/buckets/Notes/keys/Plan.md';
+const PASSPHRASE = 'quince and medlar';
+
+const stage = setStage(0);
+
+test('BK-191 backups are set up in Settings, report a missing drive, and restore a new team', TIMEOUT, async () => {
+  const [old, fresh] = await Promise.all([stage.start('old', ALONE), stage.start('fresh', ALONE)]);
+  const [drive, moved] = [join(stage.dir, 'drive'), join(stage.dir, 'moved')];
+  await mkdir(drive);
+  await old.ask('PUT', NOTE, { body: 'Prune the quinces' });
+  const first = await stage.open('#/settings', old);
+  let { page } = first;
+  await page.getByTestId('backup-change').click();
+  await page.getByTestId('disk-folder').fill(drive);
+  await page.getByTestId('backup-protect').check();
+  await page.getByTestId('backup-passphrase').fill(PASSPHRASE);
+  await page.getByTestId('backup-save').click();
+  await page.getByText('The two passphrases differ.').waitFor();
+  await page.getByTestId('backup-again').fill(PASSPHRASE);
+  await screenshotThemes(page, 'backup-form');
+  await assertUsable(page, 'the backup form');
+  await page.getByTestId('backup-save').click();
+  await page.getByTestId('backup-line').filter({ hasText: 'Last backup: just now' }).waitFor();
+  await page.getByText('One backup in this folder').click();
+  await screenshotThemes(page, 'backups');
+  await assertUsable(page, 'the backup settings');
+
+  await rename(drive, moved);
+  await page.getByTestId('backup-now').click();
+  await page.getByTestId('backup-error').filter({ hasText: 'Connect the drive' }).waitFor();
+  await goTo(page, '#/keys');
+  await page.getByTestId('show-backups').waitFor();
+  await screenshotThemes(page, 'backup-failed');
+  await close(first);
+
+  const second = await stage.open('', fresh);
+  ({ page } = second);
+  await screenshotThemes(page, 'backup-first-screen');
+  await page.getByTestId('restore-first').click();
+  await page.getByTestId('disk-folder').fill(moved);
+  await page.getByTestId('restore-passphrase').fill('something else');
+  await page.getByTestId('restore-continue').click();
+  await page.getByText('That is not the passphrase').waitFor();
+  await screenshotThemes(page, 'backup-restore');
+  await assertUsable(page, 'choosing a backup');
+  await page.getByTestId('restore-passphrase').fill(PASSPHRASE);
+  await page.keyboard.press('Enter');
+  await page.getByTestId('import-now').waitFor();
+  await screenshotThemes(page, 'backup-preview');
+  await page.getByTestId('import-now').click();
+  await page.getByTestId('import-close').click();
+  assert.equal((await fresh.ask('GET', NOTE)).text, 'Prune the quinces');
+  await close(second);
+});
