@@ -100,6 +100,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/address-kinds.test.ts',
       'test/cluster/damaged-parts.test.ts',
       'test/cluster/doctor.test.ts',
+      'test/cluster/evernote-memory.test.ts',
       'test/cluster/firewall.test.ts',
       'test/cluster/flooding-peer.test.ts',
       'test/cluster/key-protection.test.ts',
