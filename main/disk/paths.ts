@@ -1,7 +1,7 @@
 /** Maps keys to relative paths that Linux, macOS and Windows accept, and back. */
 import { createHash } from 'node:crypto';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
-import { EMPTY, isLitterName } from './litter.ts';
+import { EMPTY, isLitterName } from '../shared/litter.ts';
 
 /** Windows forbids these. Their fullwidth forms are not used instead, because Chinese and Japanese titles have them. */
 const LOOK_ALIKES: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@ import { mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } fro
 import { dirname, join } from 'node:path';
 import { ApiError } from '../contract/api-error.ts';
 import { syncFolder } from '../disk/durable.ts';
-import { isLitter } from '../disk/litter.ts';
+import { isLitter } from '../shared/litter.ts';
 import { t } from '../shared/messages/exports.ts';
 import type { ExportedFile } from './plain-export.ts';
 

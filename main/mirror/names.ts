@@ -1,5 +1,5 @@
 /** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
-import { isLitter } from '../disk/litter.ts';
+import { isLitter } from '../shared/litter.ts';
 import { keyOfPath, pathOfKey, startOf, UniquePaths } from '../disk/paths.ts';
 import { splitExtension } from '../formats/name-type.ts';
 import type { Entry } from './ledger.ts';

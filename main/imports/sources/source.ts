@@ -6,7 +6,7 @@
 import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { LeftOutFile } from '../../contract/index.ts';
-import { isLitter } from '../../disk/litter.ts';
+import { isLitter } from '../../shared/litter.ts';
 import { walk } from '../../disk/walk.ts';
 import { splitExtension } from '../../formats/name-type.ts';
 import { t } from '../../shared/messages/imports.ts';

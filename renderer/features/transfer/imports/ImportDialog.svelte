@@ -12,7 +12,7 @@
   import PreviewStep from './PreviewStep.svelte';
   import RunStep from './RunStep.svelte';
   import { importRunsOf } from './runs.svelte.ts';
-  import { isBackup } from './source.ts';
+  import { isBackup, isBackupFolder } from './source.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -31,10 +31,13 @@
     if (items.length === 0) return;
     const only = items.length === 1 && items[0]?.folder === undefined ? items[0]?.file : undefined;
     const isRestore = await (only !== undefined && isBackup(only));
+    if ((await Promise.all(items.map(isBackupFolder))).includes(true)) return app.overlays.show('restore-backup');
     if (only !== undefined && isSpreadsheet(only.name)) return app.overlays.showSheet('', only);
     if (only !== undefined && isRestore) return app.overlays.showBackup(only);
     isAsking = false;
-    draft = new ImportDraft(app.client, items, place);
+    // The default folder of a new team does not exist yet.
+    const offered = app.buckets?.length === 0 ? null : place;
+    draft = new ImportDraft(app.client, items, offered, place !== uploads.place);
     await draft.start(app.desktop.isAvailable ? diskPathsOf(items) : Promise.resolve(null));
   }
 

@@ -3,7 +3,7 @@ import type { Api, FileImport } from '../../../../main/contract/index.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { isCode, messageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
-import { validateName } from '../../../client/key-name.ts';
+import { FIRST_FOLDER, validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
 import { nameOf } from '../../files/file-title.ts';
 import type { Place } from '../../files/uploads.svelte.ts';
@@ -30,7 +30,7 @@ export class ImportDraft {
   readonly items: readonly Picked[];
   /** `null` if the size is unknown. */
   readonly size: number | null;
-  /** The destination in the open folder, or `null` if none is open. A single folder keeps its name there. */
+  /** The destination in the offered folder, or `null` without one. A single folder keeps its name there. */
   readonly inOpenFolder: Target | null;
 
   into = $state<'new' | 'open'>('new');
@@ -50,15 +50,16 @@ export class ImportDraft {
     return this.reading === null && this.preview?.bucket === bucket && this.preview.prefix === prefix;
   });
 
-  constructor(api: DraftApi, items: readonly Picked[], place: Place | null) {
+  /** @param place The existing folder that is offered. @param isChosen The user dropped the items on it in the menu. */
+  constructor(api: DraftApi, items: readonly Picked[], place: Place | null, isChosen = false) {
     this.#api = api;
     this.items = items;
     this.size = sizeOf(items);
-    this.name = folderNameOf(items);
+    this.name = place === null && !isCollection(items) ? FIRST_FOLDER : folderNameOf(items);
     const [first] = items;
     const subfolder = items.length === 1 && first?.folder !== undefined ? `${nameOf(first.name)}/` : '';
     this.inOpenFolder = place && { bucket: place.bucket, prefix: place.folder + subfolder };
-    if (place !== null && !isCollection(items)) this.into = 'open';
+    if (place !== null && (isChosen || !isCollection(items))) this.into = 'open';
   }
 
   /** Hands over the files and previews them. @param paths The paths of the items, if the member can read them itself. */

@@ -68,7 +68,7 @@ export default {
     target: 'Ziel',
     ownFolder: 'Eigener Ordner',
     ownFolderDetail: 'Erscheint im Menü',
-    openFolder: 'Geöffneter Ordner',
+    openFolder: 'Dieser Ordner',
     newFolder: 'In den neuen Ordner',
     existingFolder: 'In den vorhandenen Ordner',
     notes: `{ $count ->

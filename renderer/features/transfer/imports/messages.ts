@@ -65,7 +65,7 @@ export const t = translator('importing', {
   target: 'Where it goes',
   ownFolder: 'Its own folder',
   ownFolderDetail: 'Listed in the menu',
-  openFolder: 'The open folder',
+  openFolder: 'This folder',
   newFolder: 'Into the new folder',
   existingFolder: 'Into the existing folder',
   notes: `{ $count ->

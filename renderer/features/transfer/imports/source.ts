@@ -1,4 +1,5 @@
 /** Describes and lists the files and folders that the user dropped or picked for an import. */
+import { isLitter } from '../../../../main/shared/litter.ts';
 import { validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
 import { nameOf } from '../../files/file-title.ts';
@@ -20,6 +21,9 @@ const SEVERAL_NAME = 'Imported';
 
 const BACKUP_START = /^\s*\{\s*"bucket"\s*:/;
 const BACKUP_START_BYTES = 64;
+const BACKUP_MARKER = 'ringleaf-backups.json';
+/** Stands for a system file or folder. The member lists it as left out, and needs none of its content. */
+const UNREAD = new File([], '');
 
 /** Converts the files of a file input. An input with `webkitdirectory` yields one folder. */
 export function pickedIn(files: readonly File[]): readonly Picked[] {
@@ -56,13 +60,28 @@ export async function isBackup(file: File): Promise<boolean> {
   return BACKUP_START.test(start);
 }
 
+/** Whether the folder holds daily backups. */
+export function isBackupFolder({ name, folder }: Picked): Promise<boolean> {
+  return new Promise((resolve) => {
+    if (folder === undefined || !('createReader' in folder))
+      resolve(folder?.some(({ webkitRelativePath }) => webkitRelativePath === `${name}/${BACKUP_MARKER}`) === true);
+    else
+      folder.getFile(
+        BACKUP_MARKER,
+        {},
+        () => resolve(true),
+        () => resolve(false),
+      );
+  });
+}
+
 /** The size of the source in bytes, or `null` if a dropped folder has to be walked to know it. */
 export function sizeOf(items: readonly Picked[]): number | null {
   let bytes = 0;
-  for (const { file, folder } of items) {
+  for (const { name, file, folder } of items) {
     if (folder === undefined) bytes += file.size;
     else if ('createReader' in folder) return null;
-    else bytes += folder.reduce((sum, { size }) => sum + size, 0);
+    else for (const one of listed(folder, name, '')) bytes += one.file.size;
   }
   return bytes;
 }
@@ -78,7 +97,14 @@ export async function* filesOf(items: readonly Picked[]): AsyncGenerator<SourceF
     const prefix = items.length === 1 ? '' : `${path}/`;
     if (folder === undefined) yield { path, file };
     else if ('createReader' in folder) yield* walk(folder, prefix);
-    else for (const one of folder) yield { path: prefix + one.webkitRelativePath.slice(name.length + 1), file: one };
+    else yield* listed(folder, name, prefix);
+  }
+}
+
+function* listed(files: readonly File[], folderName: string, prefix: string): Generator<SourceFile> {
+  for (const file of files) {
+    const path = prefix + file.webkitRelativePath.slice(folderName.length + 1);
+    yield { path, file: isLitter(path) ? UNREAD : file };
   }
 }
 
@@ -100,17 +126,17 @@ async function* walk(directory: FileSystemDirectoryEntry, prefix: string): Async
       reader.readEntries(resolve, () => reject(new UnreadableError(prefix || directory.name))),
     );
     if (entries.length === 0) return;
-    yield* await Promise.all(
-      entries.filter(({ isFile }) => isFile).map((entry) => open(entry as FileSystemFileEntry, prefix + entry.name)),
-    );
-    for (const entry of entries)
-      if (entry.isDirectory) yield* walk(entry as FileSystemDirectoryEntry, `${prefix}${entry.name}/`);
+    const isEntered = ({ isDirectory, name }: FileSystemEntry): boolean => isDirectory && !isLitter(prefix + name);
+    yield* await Promise.all(entries.filter((one) => !isEntered(one)).map((one) => open(one, prefix + one.name)));
+    for (const entry of entries.filter(isEntered))
+      yield* walk(entry as FileSystemDirectoryEntry, `${prefix}${entry.name}/`);
   }
 }
 
-function open(entry: FileSystemFileEntry, path: string): Promise<SourceFile> {
+function open(entry: FileSystemEntry, path: string): Promise<SourceFile> {
+  if (isLitter(path)) return Promise.resolve({ path, file: UNREAD });
   return new Promise((resolve, reject) =>
-    entry.file(
+    (entry as FileSystemFileEntry).file(
       (file) => resolve({ path, file }),
       () => reject(new UnreadableError(path)),
     ),

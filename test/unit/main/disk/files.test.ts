@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { writeDurably } from '../../../../main/disk/durable.ts';
-import { isLitter } from '../../../../main/disk/litter.ts';
+import { isLitter } from '../../../../main/shared/litter.ts';
 import { walk } from '../../../../main/disk/walk.ts';
 
 function folderFor(context: TestContext): string {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { isLitter } from '../../../../main/disk/litter.ts';
+import { isLitter } from '../../../../main/shared/litter.ts';
 import { keyOfPath, pathOfKey, UniquePaths } from '../../../../main/disk/paths.ts';
 
 const PIECES = [

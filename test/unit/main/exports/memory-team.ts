@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { KeyName, TableSchema } from '../../../../main/contract/index.ts';
-import { isLitter } from '../../../../main/disk/litter.ts';
+import { isLitter } from '../../../../main/shared/litter.ts';
 import { PlainExport } from '../../../../main/exports/plain-export.ts';
 import type { ExportSource } from '../../../../main/exports/source.ts';
 import type { Item, SourceFile } from '../../../../main/imports/reader.ts';

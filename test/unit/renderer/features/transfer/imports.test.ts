@@ -5,7 +5,12 @@ import { test } from 'node:test';
 import type { FileImport, Params } from '../../../../../main/contract/index.ts';
 import type { Picked } from '../../../../../renderer/context/overlays.svelte.ts';
 import { intentOf } from '../../../../../renderer/features/files/dropped-files.ts';
-import { folderNameOf, isBackup, pickedIn } from '../../../../../renderer/features/transfer/imports/source.ts';
+import {
+  folderNameOf,
+  isBackup,
+  isBackupFolder,
+  pickedIn,
+} from '../../../../../renderer/features/transfer/imports/source.ts';
 
 const { ImportDraft } = await import('../../../../../renderer/features/transfer/imports/draft.svelte.ts');
 const { ImportRuns } = await import('../../../../../renderer/features/transfer/imports/runs.svelte.ts');
@@ -66,6 +71,11 @@ test('IM-100 folders and exports are imported; zips and documents ask', async ()
     ['import', 'import', 'ask', 'ask', 'store', 'store'],
   );
   assert.equal(intentOf(folderOf('a.zip', [['a.md', '']])), 'import');
+  const folders = [
+    ...folderOf('a', [['ringleaf-backups.json', '']]),
+    ...folderOf('b', [['a/ringleaf-backups.json', '']]),
+  ];
+  assert.deepEqual(await Promise.all(folders.map(isBackupFolder)), [true, false]);
   assert.equal(await isBackup(new File(['{"bucket":"notes","key":"a"}\n'], 'saved')), true);
   assert.equal(await isBackup(new File(['{"color":"DEFAULT","title":"bucket"}'], 'Shopping.json')), false);
 });
@@ -100,6 +110,10 @@ test('IM-102 uploads group small files and split large ones', async () => {
   assert.deepEqual([...received], files);
   assert.ok(uploads.length < 10, `${uploads.length} calls`);
   for (const call of uploads) assert.ok(call.reduce((sum, { bytes }) => sum + atob(bytes).length, 0) <= MIB);
+
+  const system = member();
+  await new ImportDraft(system.api, folderOf('Vault', [['.git/pack', 'large']]), null).start(UPLOADED);
+  assert.equal(system.uploads[0]?.[0]?.bytes, '', 'a system file is only named');
 
   const twins = member();
   await new ImportDraft(twins.api, named('a.enex', 'a.enex'), null).start(UPLOADED);
