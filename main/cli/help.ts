@@ -107,7 +107,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   search: {
     words: 'WORDS…',
     does: 'find records by words of their names, texts and fields, or by id',
-    options: ['bucket', 'limit', 'after'],
+    options: ['loose', 'bucket', 'limit', 'after'],
     more: 'Each word may be the beginning of one, without case or accents. What this device keeps is searched.',
   },
   id: { words: 'BUCKET KEY', does: 'print the permanent id of a record, and issue it if necessary' },
@@ -274,6 +274,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   respelled: ['', 'a row called 7 is about the record 007, as spreadsheets write such names'],
   reachable: ['', 'export what can be read now, also while few devices are there'],
   deleted: ['', 'deleted keys too'],
+  loose: ['', 'also find the middle and end of a word, other spellings and one slip'],
   folder: ['', 'the keys are prefixes'],
   yes: ['', 'do not ask for confirmation'],
   force: ['', 'do not wait until others have everything'],

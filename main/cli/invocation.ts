@@ -24,6 +24,7 @@ export interface Invocation {
   /** `--reachable` */
   readonly isReachable: boolean;
   readonly deleted: boolean;
+  readonly loose: boolean;
   readonly force: boolean;
   readonly forget: boolean;
   readonly fallback: boolean;
@@ -68,6 +69,7 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
     findsRespelled: values.respelled ?? false,
     isReachable: values.reachable ?? false,
     deleted: values.deleted ?? false,
+    loose: values.loose ?? false,
     force: values.force ?? false,
     forget: values.forget ?? false,
     fallback: values.fallback ?? false,

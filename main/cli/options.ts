@@ -38,6 +38,7 @@ export const OPTIONS = {
   respelled: { type: 'boolean' },
   reachable: { type: 'boolean' },
   deleted: { type: 'boolean' },
+  loose: { type: 'boolean' },
   folder: { type: 'boolean' },
   yes: { type: 'boolean' },
   force: { type: 'boolean' },
@@ -65,6 +66,7 @@ export type OptionName = Exclude<
   | 'respelled'
   | 'reachable'
   | 'deleted'
+  | 'loose'
   | 'folder'
   | 'yes'
   | 'force'

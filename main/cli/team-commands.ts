@@ -71,6 +71,7 @@ export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
   const query = {
     q: call.words.join(' '),
+    loose: call.loose ? 'true' : undefined,
     bucket: call.option('bucket'),
     after: call.option('after'),
     limit: call.option('limit'),
@@ -88,7 +89,8 @@ export async function search(call: Invocation): Promise<ExitCode> {
       table(['bucket', 'key', 'field', 'line'], rows) + (page.next === undefined ? '' : `more: --after ${page.next}\n`),
     );
   }
-  if (!page.complete) call.warn('the index is being made: there may be more');
+  if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
+  else if (!page.complete) call.warn('the index is being made: there may be more');
   return page.hits.length === 0 ? 2 : 0;
 }
 

@@ -5,6 +5,8 @@ export interface SearchCalls {
   search: (params: {
     /** The words to find, or a permanent id. */
     readonly q: string;
+    /** Also finds the middle and end of a word, other spellings and one slip. These hits follow the exact ones. */
+    readonly loose?: boolean;
     readonly bucket?: string;
     /** A key prefix that ends with a slash. */
     readonly folder?: string;
@@ -22,6 +24,8 @@ export interface SearchHit {
   readonly field?: string;
   /** The matching line or id, or the first line if the name matched. */
   readonly snippet: string;
+  /** Present if the hit is only a loose one: the matching words of the key or snippet, as they are written. */
+  readonly matched?: readonly string[];
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
 }
@@ -31,6 +35,8 @@ export interface SearchPage {
   readonly hits: readonly SearchHit[];
   /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
-  /** False while the index is being built, so hits may be missing. */
+  /** False if hits may be missing, because the index is being built or the answer is `cut`. */
   readonly complete: boolean;
+  /** True if the index is up to date, but a loose word occurs in too many different words to look up all of them. */
+  readonly cut?: boolean;
 }

@@ -17,6 +17,7 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
   search: {
     params: v.strictObject({
       q: v.pipe(v.string(), v.maxLength(QUERY_CHARS_MAX, `at most ${QUERY_CHARS_MAX} characters`)),
+      loose: optional(v.boolean()),
       bucket: optional(bucket),
       folder: optional(v.pipe(prefix, v.regex(/^$|\/$/, 'ends with a slash'))),
       limit: optional(integer(1, HITS_LIMIT_MAX)),
@@ -26,7 +27,7 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
       method: 'GET',
       path: '/v1/search',
       summary: 'Search keys, texts and fields',
-      query: { q: 'text', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
+      query: { q: 'text', loose: 'boolean', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
     },
     phone: true,
     async handle(host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...query }) {

@@ -7,7 +7,7 @@
  *     words    the words of a key's name and texts, by row id
  *     names    the words of its name only, so that words common in texts do not slow name matching
  *
- * `link-tables.ts` adds tables for links and tags, and `date-tables.ts` for dates.
+ * `link-tables.ts` adds tables for links and tags, `date-tables.ts` for dates, and `vocabulary.ts` for loose search.
  *
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
@@ -16,16 +16,19 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
+import { joinedTermsOf } from '../shared/search/loose.ts';
+import { termsOf } from '../shared/search/words.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
+import { looseMatchesOf } from './loose-matches.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
-import { decode, findIn, passagesOf, type Decoded } from './texts.ts';
+import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
-import { termsOf } from './words.ts';
+import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables or the tokenization change. */
-const VERSION = 10;
+const VERSION = 11;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -54,6 +57,7 @@ const TABLES = `
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
   ${LINK_TABLES}
   ${DATE_TABLES}
+  ${VOCABULARY_TABLES}
   ${TEXT_TABLE}
   PRAGMA user_version = ${VERSION};`;
 
@@ -103,6 +107,7 @@ export function openIndex(file: string): IndexCalls {
   const links = new LinkTables({ all, run });
   const dates = new DateTables({ all, run });
   const texts = new TextTable({ all, run });
+  const vocabulary = new Vocabulary({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = (partition: number, { id, leaf, hash }: Omit<KeyRow, 'bucket' | 'key'>): void => {
@@ -111,6 +116,7 @@ export function openIndex(file: string): IndexCalls {
     run('DELETE FROM keys WHERE id = ?', id);
     links.forget(id);
     dates.forget(id);
+    vocabulary.noteRemovedKey();
     texts.forget(id);
     sums.fold(partition, leaf, hash);
   };
@@ -137,8 +143,10 @@ export function openIndex(file: string): IndexCalls {
     for (const row of old) forget(partition, { ...row, leaf });
     // The key is no longer in the store.
     if (hash === undefined) return;
-    const name = placesOf(bucket, key).concat(termsOf(key));
-    const words = [...new Set(name.concat(termsOf(textOf(values))))];
+    const text = textOf(values);
+    const scopes = placesOf(bucket, key);
+    const name = termsOf(key);
+    const words = [...new Set(name.concat(termsOf(text)))];
     const id = run(
       'INSERT INTO keys(partition, leaf, bucket, key, hash, length, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
       partition,
@@ -146,12 +154,15 @@ export function openIndex(file: string): IndexCalls {
       bucket,
       key,
       hash,
-      words.length,
+      scopes.length + words.length,
       ...links.columnsOf(document),
     );
     if (values.length > 0) {
-      run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, words.join(' '));
-      run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
+      const joinedName = [...joinedTermsOf(key).keys()];
+      const terms = words.concat(joinedName, [...joinedTermsOf(text).keys()]);
+      run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, scopes.concat(terms).join(' '));
+      run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, scopes.concat(name, joinedName).join(' '));
+      vocabulary.add(terms);
       links.add(id, document, values);
       dates.add(id, bucket, values);
       texts.add(id, document);
@@ -169,6 +180,7 @@ export function openIndex(file: string): IndexCalls {
         work();
       } catch (error) {
         sums.forget();
+        vocabulary.forget();
         added = 0;
         if (database.inTransaction) database.exec('ROLLBACK');
         throw error;
@@ -178,6 +190,7 @@ export function openIndex(file: string): IndexCalls {
     if (!database.inTransaction) return;
     inTransaction(() => {
       sums.save();
+      vocabulary.save();
       database.exec('COMMIT');
       added = 0;
     });
@@ -214,7 +227,7 @@ export function openIndex(file: string): IndexCalls {
       const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
         all(
           `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ? ORDER BY rowid DESC LIMIT ?) JOIN keys ON id = rowid`,
-          match,
+          match + scopeOf(query),
           most,
         );
       const most = Math.max(RANKED_MAX + 1, from + limit + 3 * NAMED_MAX);
@@ -227,9 +240,23 @@ export function openIndex(file: string): IndexCalls {
       for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
       for (const match of matches)
         if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
-      return [...found.values()].slice(from, from + limit);
+      let isCut = false;
+      if (query.loose !== undefined && found.size < from + limit) {
+        if (database.inTransaction) inTransaction(() => vocabulary.flush());
+        for (const loose of looseMatchesOf(query.loose, vocabulary)) {
+          isCut ||= loose.isCut;
+          add(rows('names', loose.match, NAMED_MAX), ({ key }) => key.length);
+          if (found.size < from + limit) add(rows('words', loose.match, most + found.size), ({ length }) => length);
+          if (found.size >= from + limit) break;
+        }
+      }
+      return { keys: [...found.values()].slice(from, from + limit), isCut };
     },
-    explain: (words, documents) => documents.map((one) => findIn(one.key, texts.valuesOf(one), words)),
+    explain: ({ words, loose }, documents) =>
+      documents.map((one) => {
+        const values = texts.valuesOf(one);
+        return findIn(one.key, values, words) ?? (loose && findLooselyIn(one.key, values, loose));
+      }),
     close() {
       try {
         save();
@@ -290,23 +317,20 @@ function pragma(database: Database, name: string): unknown {
  * words come first because their rows are read lazily, while a long prefix first merges the rows of every matching
  * word.
  */
-function matchesOf({ words, bucket, folder }: Query): readonly string[] {
-  const place = bucket === undefined ? '' : ` AND "${placeOf(bucket, folder)}"`;
+function matchesOf({ words }: Query): readonly string[] {
   // Only a word that is not split into terms has alternative spellings.
   const terms = words.flatMap(([word, ...others]) => termsOf(word).map((term) => [term, ...others]));
   // Terms contain only letters and digits, so they need no escaping.
   const begunFrom = (first: number): string =>
     terms
       .map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`)
-      .join(' AND ') + place;
+      .join(' AND ');
   return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
 }
 
-/** The searchable text of a key's values, with a line for each field. */
-function textOf(values: readonly Decoded[]): string {
-  let all = '';
-  for (const value of values) for (const { text } of passagesOf(value)) all += `${text}\n`;
-  return all;
+/** Restricts an expression to the query's bucket or folder. */
+function scopeOf({ bucket, folder }: Query): string {
+  return bucket === undefined ? '' : ` AND "${placeOf(bucket, folder)}"`;
 }
 
 /** The scope tokens for a key's bucket and each folder above it. */

@@ -3,8 +3,9 @@ import type { ResolvedLink, TagCount, WrittenTarget } from '../contract/index.ts
 import type { KnownKey } from '../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../shared/links/plan.ts';
 import type { Scanned } from '../shared/links/scan.ts';
+import type { LooseQuery } from '../shared/search/loose.ts';
 import type { Found, Value } from './texts.ts';
-import type { QueryWord } from './words.ts';
+import type { QueryWord } from '../shared/search/words.ts';
 
 /** A key with its Merkle leaf, and the hash of its siblings' clocks. */
 export interface Entry {
@@ -37,13 +38,24 @@ export interface Document extends KeyName {
   readonly writtenAt?: number;
 }
 
-export interface Query {
+export interface Sought {
   readonly words: readonly QueryWord[];
+  /** Keys that match only this query follow those that match `words`. */
+  readonly loose?: LooseQuery;
+}
+
+export interface Query extends Sought {
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
   readonly from: number;
   readonly limit: number;
+}
+
+export interface FoundKeys {
+  readonly keys: readonly KeyName[];
+  /** A loose word matches more terms than were looked up. */
+  readonly isCut: boolean;
 }
 
 /** A key's place in the order of last change. */
@@ -110,10 +122,10 @@ export interface IndexCalls extends LinkIndexCalls {
   /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
   readonly takeDatedChange: () => boolean;
   readonly save: () => void;
-  readonly find: (query: Query) => readonly KeyName[];
+  readonly find: (query: Query) => FoundKeys;
   /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (
-    words: readonly QueryWord[],
+    sought: Sought,
     documents: readonly (KeyName & { readonly values: readonly Value[] })[],
   ) => readonly (Found | undefined)[];
   readonly close: () => void;

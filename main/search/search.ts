@@ -8,11 +8,12 @@ import { ApiError } from '../contract/api-error.ts';
 import type { SearchHit, SearchPage } from '../contract/index.ts';
 import { fileFactsOf } from '../formats/manifest.ts';
 import type { Engine, Log } from '../engine/engine.ts';
+import { looseQueryOf } from '../shared/search/loose.ts';
+import { wordsOf } from '../shared/search/words.ts';
 import { Follower, type FollowerInit } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
 import type { KeyName, LinkIndexCalls, Query } from './protocol.ts';
 import type { Found } from './texts.ts';
-import { wordsOf } from './words.ts';
 
 export interface Search {
   /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
@@ -30,6 +31,7 @@ export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated' | 
 
 export interface SearchRequest {
   readonly q: string;
+  readonly loose?: boolean;
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
@@ -63,12 +65,12 @@ export function openSearch(init: SearchInit): Search {
   const open = (): Opened => (opened ??= openIndexOf(init));
   const later = setTimeout(open, OPENS_AFTER_MS).unref();
   return {
-    async find({ q, ...page }) {
+    async find({ q, loose, ...page }) {
       const words = [...new Map(wordsOf(q).map((word) => [word.join(' '), word])).values()];
       if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
       if (page.folder !== undefined && page.bucket === undefined)
         throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
-      return open().find({ ...page, words });
+      return open().find({ ...page, words, ...(loose === true && { loose: looseQueryOf(q) }) });
     },
     linkIndex: () => open().linkIndex,
     async stop() {
@@ -124,12 +126,12 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
   return {
     linkIndex: { ...index, catchUp, read },
     async find(query) {
-      const { words, from, limit } = query;
-      const complete = (await follower.catchUp()) && !follower.isReadingDocuments;
-      const keys = await index.find({ ...query, limit: limit + 1 });
+      const { from, limit } = query;
+      const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;
+      const { keys, isCut } = await index.find({ ...query, limit: limit + 1 });
       const page = await Promise.all(keys.slice(0, limit).map(read));
       const found = await index.explain(
-        words,
+        query,
         page.map(({ bucket, key, stored }) => ({
           bucket,
           key,
@@ -137,7 +139,7 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
         })),
       );
       const hits = page.flatMap((one, at) => hitOf(one, found[at]));
-      return { hits, ...(keys.length > limit && { next: String(from + limit) }), complete };
+      return { hits, ...(keys.length > limit && { next: String(from + limit) }), complete: isCurrent && !isCut, ...(isCurrent && isCut && { cut: true }) };
     },
     async stop() {
       isStopping = true;

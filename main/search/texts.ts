@@ -1,7 +1,8 @@
 /** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../shared/merge/json-source.ts';
 import { isJsonType, readText } from '../formats/charset.ts';
-import { begunWords, placeIn, type QueryWord } from './words.ts';
+import { looseMatchesIn, writtenIn, type LooseQuery } from '../shared/search/loose.ts';
+import { begunWords, foldingsOf, placeIn, type QueryWord } from '../shared/search/words.ts';
 
 export interface Value {
   readonly bytes: Uint8Array;
@@ -16,7 +17,7 @@ export interface Decoded {
   readonly contentType: string;
 }
 
-export interface Passage {
+interface Passage {
   readonly text: string;
   /** The field that contains the text. */
   readonly field?: string | undefined;
@@ -26,6 +27,8 @@ export interface Found {
   readonly where: 'name' | 'text' | 'field';
   readonly field?: string;
   readonly snippet: string;
+  /** Present for a loose match: the matching words of the name or snippet, as they are written. */
+  readonly matched?: readonly string[];
 }
 
 /** JSON nested deeper than this is not indexed. */
@@ -39,7 +42,7 @@ export function decode({ bytes, contentType, text }: Value): Decoded {
 }
 
 /** Returns nothing for binary values. */
-export function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
+function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
   if (text === undefined) return [];
   return (isJsonType(contentType) ? fieldsOf(text) : undefined) ?? [{ text }];
 }
@@ -60,12 +63,42 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   return found;
 }
 
+/** The searchable text of a key's values, with a line for each field. */
+export function textOf(values: readonly Decoded[]): string {
+  let all = '';
+  for (const value of values) for (const { text } of passagesOf(value)) all += `${text}\n`;
+  return all;
+}
+
 /** Locates the best match; `undefined` unless all words occur. */
 export function findIn(name: string, values: readonly Value[], sought: readonly QueryWord[]): Found | undefined {
+  return locate(name, values, sought, begunWords);
+}
+
+/** Finds the words that match the query loosely, and locates those. */
+export function findLooselyIn(name: string, values: readonly Value[], query: LooseQuery): Found | undefined {
+  const words = looseMatchesIn(name, query) ?? looseMatchesIn(`${name}\n${textOf(values.map(decode))}`, query);
+  if (words === undefined) return undefined;
+  const sought = words.map((word): QueryWord => [word]);
+  const found = locate(name, values, sought, (line) => {
+    const foldings = foldingsOf(line);
+    return sought.filter(([word]) => foldings.some((letters) => letters.includes(word)));
+  });
+  if (found === undefined) return undefined;
+  const shown = found.where === 'name' ? name : found.snippet;
+  return { ...found, matched: words.flatMap((word) => writtenIn(shown, word) ?? []) };
+}
+
+function locate(
+  name: string,
+  values: readonly Value[],
+  sought: readonly QueryWord[],
+  wordsIn: typeof begunWords,
+): Found | undefined {
   // The words may be spread over several lines. The line with the most matches is shown.
   const missing = new Set(sought);
   const begunIn = (text: string): number => {
-    const begun = begunWords(text, sought);
+    const begun = wordsIn(text, sought);
     for (const word of begun) missing.delete(word);
     return begun.length;
   };

@@ -18,6 +18,8 @@ export interface Command {
   readonly thing?: RecordKind;
   /** The matching line of a search result. */
   readonly line?: string;
+  /** The search result matches only loosely, so it is listed after the commands. */
+  readonly isLoose?: boolean;
   readonly run: () => void;
 }
 

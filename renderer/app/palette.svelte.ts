@@ -1,4 +1,4 @@
-/** The state of the `Ctrl+K` palette. It lists recent notes or search results first, then the matching commands. */
+/** The state of the `Ctrl+K` palette. It lists recent notes or exact hits, then commands, then loose hits. */
 import type { KeyPage, SearchHit, TagCount } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
@@ -26,8 +26,9 @@ interface Hit extends Typed {
   readonly line?: string;
   /** The record field that contains `line`. */
   readonly field?: string;
-  /** The query, if it matched the note's text. */
+  /** The words to select, if the note's text matched. */
   readonly words?: string;
+  readonly isLoose?: boolean;
 }
 
 interface Found {
@@ -68,7 +69,8 @@ export class Palette {
       words.every((word) => `${label} ${detail} ${line}`.toLowerCase().includes(word));
     // While a search is pending, filter the old results so that Enter cannot open one that does not match.
     const found = words.length === 0 ? this.#recent : this.isSearching ? this.#found.filter(has) : this.#found;
-    return [...found, ...[...commandsOf(this.#app, this.#features.pairingHost), ...this.#templates].filter(has)];
+    const commands = [...commandsOf(this.#app, this.#features.pairingHost), ...this.#templates].filter(has);
+    return [...found.filter(({ isLoose }) => !isLoose), ...commands, ...found.filter(({ isLoose }) => isLoose)];
   });
 
   /** The status line below the list. It reports "nothing found" only after the search has finished. */
@@ -179,11 +181,11 @@ export class Palette {
       const tagged = /^#\S*$/.test(q) ? await this.#tagged(q.slice(1)) : undefined;
       if (tagged !== undefined) return tagged;
       if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
-      const { hits, next, complete } = await this.#app.client.search({ q: toSearchQuery(q), limit: HITS_MAX });
+      const { hits, next, complete, cut = false } = await this.#app.client.search({ q: toSearchQuery(q), loose: true, limit: HITS_MAX });
       return {
-        hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
-        isMore: next !== undefined,
-        complete,
+        hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), isLoose: hit.matched !== undefined, ...(hit.where === 'text' && { words: hit.matched?.[0] ?? q }) })),
+        isMore: cut || next !== undefined,
+        complete: cut || complete,
         failure: '',
       };
     } catch (error) {
@@ -231,7 +233,7 @@ export class Palette {
     return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? recordKindOf(hit.contentType)));
   }
 
-  #openCommand({ bucket, key, line, field, words }: Hit, thing: RecordKind): Command {
+  #openCommand({ bucket, key, line, field, words, isLoose = false }: Hit, thing: RecordKind): Command {
     // A checklist's field names are internal.
     const label = field === undefined || thing === 'Checklist' ? '' : `${visible(field)}: `;
     return {
@@ -240,6 +242,7 @@ export class Palette {
       detail: visible(bucket),
       kind: 'key',
       thing,
+      isLoose,
       ...(line !== undefined && line !== '' && { line: label + line }),
       run: () => {
         this.#app.overlays.searchTarget = words === undefined ? null : { name: { bucket, key }, words };

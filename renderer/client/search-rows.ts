@@ -26,7 +26,7 @@ export async function searchRows(
 ): Promise<RowsFound> {
   if (!/[\p{L}\p{N}]/u.test(query)) return { rows: [], hasMore: false, complete: true };
   const found = await client
-    .search({ q: toSearchQuery(query), bucket, folder, limit: HITS_MAX })
+    .search({ q: toSearchQuery(query), loose: true, bucket, folder, limit: HITS_MAX })
     .catch(() => undefined);
   const keys = (found?.hits ?? []).map(({ key }) => key);
   // A key sorts first among the keys it is a prefix of.
@@ -39,5 +39,6 @@ export async function searchRows(
     ),
   );
   const rows = pages.flatMap((row, at) => (row && row.key === keys[at] ? [row] : []));
-  return { rows, hasMore: found?.next !== undefined, complete: found?.complete === true && !pages.includes(null) };
+  const isCut = found?.cut === true;
+  return { rows, hasMore: isCut || found?.next !== undefined, complete: (isCut || found?.complete === true) && !pages.includes(null) };
 }

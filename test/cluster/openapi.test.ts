@@ -264,6 +264,7 @@ test('DM-161 responses fit the document: search, links and moves', TIMEOUT, asyn
   const note = { body: 'See [[Plan]] and [[Nothing]] #harvest', headers: { 'content-type': 'text/markdown' } };
   await send(`PUT ${NOTES}/keys/Index.md?w=all`, note);
   await soon(async () => assert.equal((await json('GET /v1/search?q=harvest')).hits.length, 1));
+  assert.equal((await json('GET /v1/search?q=harvset&loose=true')).hits.length, 1);
   for (const name of ['tags', 'tags/harvest', 'titles?limit=1']) await send(`GET /v1/${name}`);
   for (const key of ['Index.md', 'Plan.md']) await send(`GET ${NOTES}/keys/${key}/links`);
 

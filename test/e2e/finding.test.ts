@@ -51,6 +51,22 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
   await close(opened);
 });
 
+test('SE-19 the palette finds loosely, and selects the word that matched', TIMEOUT, async () => {
+  await write('loose/keys/words.md', 'Die Heizungswartung, XK4471B, SN0098231, 6204-2RS.\n\nMaintenance e-mail, Wi-Fi.');
+  const opened = await stage.open();
+  const { page } = opened;
+  await page.keyboard.press('Control+k');
+  const hit = page.locator('#palette-list[aria-busy="false"]').getByTestId('palette-item').filter({ hasText: 'words.md' });
+  for (const words of ['Wartung', '4471', '98231', 'XK-4471', '62042RS', 'wifi', 'maintenence', 'email']) {
+    await page.getByTestId('palette-input').fill(words);
+    await hit.waitFor();
+  }
+  await screenshotThemes(page, 'found-loosely');
+  await hit.click();
+  await page.waitForFunction(() => String(getSelection()) === 'e-mail');
+  await close(opened);
+});
+
 test('WN-141 an unavailable record names its device and opens when that returns', TIMEOUT, async () => {
   const [here, other] = [stage.member(), stage.member(1)];
   assert.equal((await here.ask('PUT', '/v1/buckets/solo', { body: '{"n": 1}' })).status, 200);

@@ -204,7 +204,9 @@ export function matchesToReplace(
 
 export function firstMatchOf(state: EditorState, words: string): Place | undefined {
   // Vowel signs are combining marks and belong to the word.
-  for (const [word] of words.matchAll(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)) {
+  const single = words.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [];
+  // The whole text goes first, so that `e-mail` does not select the first `e`.
+  for (const word of single.length > 1 ? [words, ...single] : single) {
     const found = queryOf({ text: word, replacement: '', isExact: false, isWhole: false }).getCursor(state).next();
     if (found.done === false) return found.value;
   }

@@ -59,7 +59,7 @@ export async function notesFor(
   const words = typed.trim();
   const [hits, names] = await Promise.all([
     /[\p{L}\p{N}]/u.test(words)
-      ? client.search({ q: toSearchQuery(words), limit: OFFERED_MAX }).then(
+      ? client.search({ q: toSearchQuery(words), loose: true, limit: OFFERED_MAX }).then(
           (page) => page.hits,
           () => [],
         )
@@ -70,7 +70,7 @@ export async function notesFor(
     ),
   ]);
   const all = [
-    ...hits.filter(({ where }) => where === 'name'),
+    ...hits.filter(({ where, matched }) => where === 'name' && matched === undefined),
     ...names.map((row) => ({ bucket, key: row.key })),
     ...hits,
   ];

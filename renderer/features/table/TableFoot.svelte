@@ -36,6 +36,7 @@
     {#if table.rows.length > 0 || !table.loading}{isFiltered
         ? t('recordsShown', { shown: table.shown.length, count: table.rows.length })
         : t('records', { count: table.rows.length })}{/if}
+    {#if table.isLoose && table.shown.length > 0}· {t('similarShown')}{/if}
   </p>
   {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
     <Button

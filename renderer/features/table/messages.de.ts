@@ -36,6 +36,7 @@ export default {
        [one] { $shown } von 1 Eintrag
       *[other] { $shown } von { $count } Einträgen
     }`,
+    similarShown: 'Kein genauer Treffer, daher ähnliche Schreibweisen',
     exportShown: 'Diese als Excel speichern…',
     undoImport: 'Import rückgängig machen',
     importedFrom: `{ $count ->

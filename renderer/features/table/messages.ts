@@ -33,6 +33,7 @@ export const t = translator('table', {
      [one] { $shown } of 1 record
     *[other] { $shown } of { $count } records
   }`,
+  similarShown: 'No exact match, so similar spellings are shown',
   exportShown: 'Save these as Excel…',
   undoImport: 'Undo import',
   importedFrom: `{ $count ->

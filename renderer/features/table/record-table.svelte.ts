@@ -7,7 +7,7 @@ import { passes, type ColumnFilter } from './column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
 import { withFields } from './saving/save-field.ts';
-import { BY_NAME, matcherOf, rowOf, type Order, type TableRow } from './rows.ts';
+import { BY_NAME, looseRowMatcherOf, matcherOf, rowOf, type Order, type TableRow } from './rows.ts';
 import { ComputedCells } from './model/computed-cells.svelte.ts';
 import { grouped, inserted, rowComparator, type RowComparator, type RowGroup } from './model/row-order.ts';
 import { TableColumns } from './model/table-columns.svelte.ts';
@@ -79,6 +79,10 @@ export class RecordTable {
   readonly shown = $derived(this.#grouped.rows);
   /** Empty unless the rows are grouped. */
   readonly groups = $derived(this.#grouped.groups);
+  /** No row contains the search words, so similar words match. Mixing both would falsify totals and bulk changes. */
+  readonly isLoose = $derived.by(
+    () => this.#filter.trim() !== '' && !this.rows.some(matcherOf(this.#filter, this.#columns.computedText)),
+  );
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 
   #load = 0;
@@ -346,7 +350,7 @@ export class RecordTable {
 
   /** Ignores the filters of columns that no longer exist. @param except A further column whose filter is ignored. */
   #passing(except?: string): (row: TableRow) => boolean {
-    const tests = [matcherOf(this.#filter, this.#columns.computedText)];
+    const tests = [(this.isLoose ? looseRowMatcherOf : matcherOf)(this.#filter, this.#columns.computedText)];
     for (const [name, filter] of this.#columnFilters) {
       const column = this.#columns.named(name);
       if (name !== except && column !== undefined) tests.push(passes(filter, column));

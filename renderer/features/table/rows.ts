@@ -2,6 +2,7 @@
 import type { RecordRow } from '../../../main/contract/index.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../../../main/shared/merge/json-source.ts';
 import { readRecord, textOf, type RecordField } from '../../../main/shared/fields/record.ts';
+import { looseMatcherOf, looseQueryOf } from '../../../main/shared/search/loose.ts';
 import { kindOf, kindNamed } from '../../../main/shared/fields/kinds.ts';
 
 export interface TableRow {
@@ -146,6 +147,13 @@ function searchText(stored: string, displayed: string): string {
 export function matcherOf(words: string, computed?: (row: TableRow) => string): (row: TableRow) => boolean {
   const all = wordsOf(words);
   return (row) => all.every((word) => row.sought.includes(word) || computed?.(row).includes(word) === true);
+}
+
+/** Matches rows as loose search does: also in another spelling, or with one slip. */
+export function looseRowMatcherOf(words: string, computed?: (row: TableRow) => string): (row: TableRow) => boolean {
+  const query = looseQueryOf(folded(words));
+  const matches = looseMatcherOf(query);
+  return (row) => query.length > 0 && matches(`${row.sought}\n${computed?.(row) ?? ''}`);
 }
 
 /** Whether the text contains every word, ignoring case and accents. */

@@ -19,7 +19,7 @@ test('SE-4 a killed index loses unsaved keys and their leaves together', async (
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-index-'));
   const file = join(dir, 'search', 'team.sqlite');
   const found = (index: ReturnType<typeof openIndex>): readonly string[] =>
-    index.find({ words: [['about']], from: 0, limit: 9 }).map(({ key }) => key);
+    index.find({ words: [['about']], from: 0, limit: 9 }).keys.map(({ key }) => key);
   const killed = openIndex(file);
   killed.add([documentOf('apples', 1)]);
   killed.save();

@@ -85,6 +85,19 @@ test('SE-1 the index finds umlauts in both spellings', async () => {
   });
 });
 
+test('SE-17 a cut answer is not complete', async () => {
+  await withStore(async ({ put, search }) => {
+    await put('parts', Array.from({ length: 300 }, (_, at) => `p${at}x777`).join(' '));
+    const find = async (q: string, loose: boolean): Promise<readonly unknown[]> => {
+      const { hits, complete, cut } = await search.find({ q, loose, limit: 20, from: 0 });
+      return [hits.length, complete, cut];
+    };
+    await soon(async () => assert.deepEqual(await find('777', true), [1, false, true]));
+    assert.deepEqual(await find('9x777', true), [1, true, undefined]);
+    assert.deepEqual(await find('777', false), [0, true, undefined]);
+  });
+});
+
 test('SE-3 a change is found, a replaced or deleted value not', async () => {
   await withStore(async ({ put, remove, keys }) => {
     await put('plan', 'Paint the kitchen');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { findIn } from '../../../../main/search/texts.ts';
-import { begunWords, termsOf, wordsOf, type QueryWord } from '../../../../main/search/words.ts';
+import { begunWords, termsOf, wordsOf, type QueryWord } from '../../../../main/shared/search/words.ts';
 
 const text = (value: string, contentType = 'text/markdown') => ({ bytes: Buffer.from(value), contentType });
 

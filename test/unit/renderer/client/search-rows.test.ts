@@ -34,6 +34,13 @@ test('WN-222 the search is limited to the folder and reports more hits', async (
   );
 });
 
+test('SE-17 a cut answer has more hits, and is not repeated', async () => {
+  const search: Api['search'] = ({ loose }) => Promise.resolve({ hits: [], complete: false, cut: loose === true });
+  const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
+  const found = await searchRows({ search, keys }, { bucket: 'b', folder: '', query: 'ung' });
+  assert.deepEqual(found, { rows: [], hasMore: true, complete: true });
+});
+
 test('WN-222 a failed or partial search is marked incomplete', async () => {
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const sought = { bucket: 'b', folder: '', query: 'budget' };

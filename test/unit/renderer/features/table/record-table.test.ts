@@ -46,6 +46,19 @@ test('TB-1 a table loads in few pages and sorts in natural order', async () => {
   table.close();
 });
 
+test('SE-20 a table shows loose matches only if no row matches exactly', async () => {
+  const note = 'Heizungswartung XK4471B SN0098231 6204-2RS Maintenance e-mail Wi-Fi';
+  const { table } = setUp(new Map([['a', { note }], ['b', { note: 'house' }], ['c', { note: 'mouse' }]]));
+  await soon(async () => assert.equal(table.loading, false));
+  const shownFor = (words: string): readonly string[] => ((table.filter = words), names(table));
+  for (const words of ['Wartung', '4471', '98231', 'XK-4471', '62042RS', 'email', 'wifi', 'maintenence'])
+    assert.deepEqual(shownFor(words), ['a'], words);
+  assert.deepEqual([shownFor('house'), table.isLoose], [['b'], false]);
+  assert.deepEqual([shownFor('louse'), table.isLoose], [['b', 'c'], true]);
+  assert.deepEqual(shownFor('?!'), []);
+  table.close();
+});
+
 test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
   const records = new Map<string, object>([
     ['a', { n: 1 }],

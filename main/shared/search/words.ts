@@ -92,9 +92,25 @@ function spelt(letters: string): string {
   return letters.replace(SPELT_OUT, (letter) => SPELT[letter] ?? letter);
 }
 
+/** Folds a text, and also returns it with transliterated umlauts if it has any. */
+export function foldingsOf(text: string): readonly [string, ...string[]] {
+  if (ASCII.test(text)) return [text.toLowerCase()];
+  const whole = composed(text);
+  return whole.search(SPELT_OUT) < 0 ? [plain(text)] : [plain(text), plain(spelt(whole))];
+}
+
+/** Whether the word is in a script without spaces. */
+export function isUnspaced(word: string): boolean {
+  return IS_UNSPACED.test(word);
+}
+
+export function withoutUnspaced(letters: string): string {
+  return ASCII.test(letters) ? letters : letters.replace(UNSPACED_RUNS, '\n');
+}
+
 /** Returns the word's approximate offset, or -1. */
 export function placeIn(text: string, spellings: QueryWord): number {
-  const places = [plain(text), plain(spelt(composed(text)))].flatMap((letters) =>
+  const places = foldingsOf(text).flatMap((letters) =>
     spellings.map((one) => letters.indexOf(one)),
   );
   return places.find((at) => at >= 0) ?? -1;
@@ -120,12 +136,12 @@ function cut(letters: string): readonly string[] {
   return (letters.match(WORD) ?? []).map(shortened);
 }
 
-function shortened(word: string): string {
+export function shortened(word: string): string {
   return word.slice(0, WORD_CHARS_MAX);
 }
 
 function spacedWords(letters: string): readonly string[] {
-  return cut(letters.replace(UNSPACED_RUNS, ' '));
+  return cut(withoutUnspaced(letters));
 }
 
 function guessedWords(run: string): readonly string[] {
