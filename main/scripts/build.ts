@@ -157,7 +157,7 @@ interface Bundle {
   readonly packages: Set<string>;
 }
 
-async function bundle({ entries, folder, outDir, format, packages }: Bundle): Promise<void> {
+export async function bundle({ entries, folder, outDir, format, packages }: Bundle): Promise<void> {
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(folder, file)]));
   const ending = format === 'cjs' ? 'cjs' : 'js';
   await viteBuild({

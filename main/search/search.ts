@@ -139,7 +139,12 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
         })),
       );
       const hits = page.flatMap((one, at) => hitOf(one, found[at]));
-      return { hits, ...(keys.length > limit && { next: String(from + limit) }), complete: isCurrent && !isCut, ...(isCurrent && isCut && { cut: true }) };
+      return {
+        hits,
+        ...(keys.length > limit && { next: String(from + limit) }),
+        complete: isCurrent && !isCut,
+        ...(isCurrent && isCut && { cut: true }),
+      };
     },
     async stop() {
       isStopping = true;

@@ -112,7 +112,10 @@ export class Vocabulary {
   /** Removes unused terms, a few at a time. Counting the keys of each term would cost a write for every word. */
   #sweep(count: number): void {
     const { all, run } = this.#sql;
-    const rows = all<TermRow>('SELECT id, term FROM terms WHERE id > (SELECT id FROM sweep) ORDER BY id LIMIT ?', count);
+    const rows = all<TermRow>(
+      'SELECT id, term FROM terms WHERE id > (SELECT id FROM sweep) ORDER BY id LIMIT ?',
+      count,
+    );
     const unused = rows.filter(
       ({ term }) => all('SELECT rowid FROM words WHERE words MATCH ? LIMIT 1', `"${term}"`).length === 0,
     );

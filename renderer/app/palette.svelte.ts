@@ -181,9 +181,19 @@ export class Palette {
       const tagged = /^#\S*$/.test(q) ? await this.#tagged(q.slice(1)) : undefined;
       if (tagged !== undefined) return tagged;
       if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
-      const { hits, next, complete, cut = false } = await this.#app.client.search({ q: toSearchQuery(q), loose: true, limit: HITS_MAX });
+      const {
+        hits,
+        next,
+        complete,
+        cut = false,
+      } = await this.#app.client.search({ q: toSearchQuery(q), loose: true, limit: HITS_MAX });
       return {
-        hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), isLoose: hit.matched !== undefined, ...(hit.where === 'text' && { words: hit.matched?.[0] ?? q }) })),
+        hits: hits.map((hit) => ({
+          ...hit,
+          line: lineOf(hit),
+          isLoose: hit.matched !== undefined,
+          ...(hit.where === 'text' && { words: hit.matched?.[0] ?? q }),
+        })),
         isMore: cut || next !== undefined,
         complete: cut || complete,
         failure: '',

@@ -40,5 +40,9 @@ export async function searchRows(
   );
   const rows = pages.flatMap((row, at) => (row && row.key === keys[at] ? [row] : []));
   const isCut = found?.cut === true;
-  return { rows, hasMore: isCut || found?.next !== undefined, complete: (isCut || found?.complete === true) && !pages.includes(null) };
+  return {
+    rows,
+    hasMore: isCut || found?.next !== undefined,
+    complete: (isCut || found?.complete === true) && !pages.includes(null),
+  };
 }

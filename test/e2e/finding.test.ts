@@ -52,11 +52,17 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
 });
 
 test('SE-19 the palette finds loosely, and selects the word that matched', TIMEOUT, async () => {
-  await write('loose/keys/words.md', 'Die Heizungswartung, XK4471B, SN0098231, 6204-2RS.\n\nMaintenance e-mail, Wi-Fi.');
+  await write(
+    'loose/keys/words.md',
+    'Die Heizungswartung, XK4471B, SN0098231, 6204-2RS.\n\nMaintenance e-mail, Wi-Fi.',
+  );
   const opened = await stage.open();
   const { page } = opened;
   await page.keyboard.press('Control+k');
-  const hit = page.locator('#palette-list[aria-busy="false"]').getByTestId('palette-item').filter({ hasText: 'words.md' });
+  const hit = page
+    .locator('#palette-list[aria-busy="false"]')
+    .getByTestId('palette-item')
+    .filter({ hasText: 'words.md' });
   for (const words of ['Wartung', '4471', '98231', 'XK-4471', '62042RS', 'wifi', 'maintenence', 'email']) {
     await page.getByTestId('palette-input').fill(words);
     await hit.waitFor();

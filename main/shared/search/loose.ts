@@ -38,7 +38,12 @@ export type Spellings = readonly (readonly Part[])[];
 export type LooseQuery = readonly Spellings[];
 
 export function looseQueryOf(text: string): LooseQuery {
-  const runs = new Set(text.normalize('NFKC').replace(/[\u00ad\u2060\ufeff]|\u200d/g, '').match(RUN));
+  const runs = new Set(
+    text
+      .normalize('NFKC')
+      .replace(/[\u00ad\u2060\ufeff]|\u200d/g, '')
+      .match(RUN),
+  );
   return [...runs].map(spellingsOf).filter(([typed]) => typed?.length !== 0);
 }
 

@@ -110,9 +110,7 @@ export function withoutUnspaced(letters: string): string {
 
 /** Returns the word's approximate offset, or -1. */
 export function placeIn(text: string, spellings: QueryWord): number {
-  const places = foldingsOf(text).flatMap((letters) =>
-    spellings.map((one) => letters.indexOf(one)),
-  );
+  const places = foldingsOf(text).flatMap((letters) => spellings.map((one) => letters.indexOf(one)));
   return places.find((at) => at >= 0) ?? -1;
 }
 

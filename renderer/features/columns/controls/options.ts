@@ -50,7 +50,9 @@ export async function recordsAmong(
   const text = toSearchQuery(typed.trim().normalize('NFC'));
   const [{ keys }, found] = await Promise.all([
     client.keys({ bucket, prefix: text, limit: RECORDS_MAX, here: true }),
-    /[\p{L}\p{N}]/u.test(text) ? client.search({ q: text, loose: true, bucket, limit: RECORDS_MAX }).catch(() => null) : null,
+    /[\p{L}\p{N}]/u.test(text)
+      ? client.search({ q: text, loose: true, bucket, limit: RECORDS_MAX }).catch(() => null)
+      : null,
   ]);
   const records = [...keys, ...(found?.hits ?? [])].filter(({ contentType }) => languageOf(contentType) === 'json');
   return [...new Set(records.map(({ key }) => key))].slice(0, RECORDS_MAX).map((value) => ({ value }));

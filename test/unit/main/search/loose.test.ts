@@ -122,7 +122,10 @@ test('SE-15 exact hits come first, slips last, and pages have no gaps', (t) => {
     texts.map((_, at) => Math.floor(at / 450)),
   );
   assert.deepEqual(all.slice(0, 900), exact('wartung'));
-  assert.deepEqual(Array.from({ length: 19 }, (_, page) => keys('wartung', { from: page * 97, limit: 97 })).flat(), all);
+  assert.deepEqual(
+    Array.from({ length: 19 }, (_, page) => keys('wartung', { from: page * 97, limit: 97 })).flat(),
+    all,
+  );
 });
 
 test('SE-15 a loose hit in the name ranks first, and stays within its folder', (t) => {

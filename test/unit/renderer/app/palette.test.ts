@@ -117,7 +117,14 @@ test('WN-140 a checklist hit is shown without a field name', async () => {
 });
 
 test('SE-19 loose hits follow the commands, and a cut answer asks for another word', async () => {
-  const hit: SearchHit = { bucket: 'b', key: 'Bins', contentType: 'text/plain', where: 'text', snippet: '', writtenAt: '' };
+  const hit: SearchHit = {
+    bucket: 'b',
+    key: 'Bins',
+    contentType: 'text/plain',
+    where: 'text',
+    snippet: '',
+    writtenAt: '',
+  };
   const hits = [hit, { ...hit, key: 'Sofa', matched: ['settlings'] }];
   const palette = await ask('settings', ({ loose }) => Promise.resolve({ hits, complete: false, cut: loose === true }));
   await soon(async () => assert.match(palette.statusText, /^More notes have these words/));

@@ -48,7 +48,13 @@ test('TB-1 a table loads in few pages and sorts in natural order', async () => {
 
 test('SE-20 a table shows loose matches only if no row matches exactly', async () => {
   const note = 'Heizungswartung XK4471B SN0098231 6204-2RS Maintenance e-mail Wi-Fi';
-  const { table } = setUp(new Map([['a', { note }], ['b', { note: 'house' }], ['c', { note: 'mouse' }]]));
+  const { table } = setUp(
+    new Map([
+      ['a', { note }],
+      ['b', { note: 'house' }],
+      ['c', { note: 'mouse' }],
+    ]),
+  );
   await soon(async () => assert.equal(table.loading, false));
   const shownFor = (words: string): readonly string[] => ((table.filter = words), names(table));
   for (const words of ['Wartung', '4471', '98231', 'XK-4471', '62042RS', 'email', 'wifi', 'maintenence'])

@@ -1,0 +1,147 @@
+/** `measure.js DIR KEYS DATA_BYTES` indexes and queries the store that `../search.ts` has filled. */
+import { readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { Engine } from '../../../main/engine/engine.ts';
+import { openSearch, type Search } from '../../../main/search/search.ts';
+import { DEFAULT_SETTINGS, keyRef, type Notice } from '../../../p2p/index.ts';
+import { openStore } from '../../../storage/index.ts';
+import { median, quantile } from '../ratios.ts';
+import { BUCKET, EXACT, LOOSE, mutation, nameOf, PARTITIONS } from './corpus.ts';
+
+setFlagsFromString('--expose-gc');
+const collect = runInNewContext('gc') as () => void;
+
+const QUESTIONS = 100;
+const ROUNDS = 3;
+const CHANGES = 5;
+const POLL_MS = 20;
+const BUILD_POLL_MS = 250;
+const P95_MS_MAX = 100;
+const MEMORY_BYTES_MAX = 120e6;
+
+const [dir = '', ...numbers] = process.argv.slice(2);
+const [keys = 0, dataBytes = 0] = numbers.map(Number);
+const store = await openStore({ dir: join(dir, 'store') });
+const handlers = new Set<(notice: Notice) => void>();
+const engine: Pick<Engine, 'onNotice' | 'bucketSettings'> = {
+  bucketSettings: () => DEFAULT_SETTINGS,
+  onNotice: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+};
+
+// Reading every record first puts the store's cache and its mapped files into the baseline.
+for (let partition = 0; partition < PARTITIONS; partition += 1) await store.leaves(partition);
+for (let record = 0; record < keys; record += 1) await store.read(keyRef(BUCKET, nameOf(record), PARTITIONS));
+const beforeBytes = residentBytes();
+const [beganMs, beganCpuMs] = [performance.now(), cpuMs()];
+let search = open();
+await untilWhole();
+const [builtMs, builtCpuMs] = [performance.now() - beganMs, cpuMs() - beganCpuMs];
+const builtBytes = residentBytes() - beforeBytes;
+console.log(`${keys.toLocaleString('en')} records, ${mb(dataBytes)}`);
+console.log(`  built in ${seconds(builtMs)} beside other work, with ${seconds(builtCpuMs)} of CPU time`);
+
+let [slowestMs, queriedBytes] = [0, 0];
+for (const loose of [false, true]) {
+  for (const [name, question] of Object.entries(loose ? LOOSE : EXACT)) {
+    const rounds: Round[] = [];
+    for (let round = 0; round < ROUNDS; round += 1) rounds.push(await ask(question, loose));
+    const best = (of: number): number => Math.min(...rounds.map(({ times }) => quantile(times, of)));
+    slowestMs = Math.max(slowestMs, best(0.95));
+    queriedBytes = Math.max(queriedBytes, residentBytes() - beforeBytes);
+    const times = [0.5, 0.95, 0.99].map((of) => `p${100 * of} ${best(of).toFixed(1)}`).join(', ');
+    const counts = `${rounds[0]?.found} of ${QUESTIONS} found, ${rounds[0]?.cut} cut`;
+    console.log(`  ${`${loose ? 'loose: ' : ''}${name}`.padEnd(30)} ${times} ms; ${counts}`);
+  }
+}
+
+const foundMs: number[] = [];
+for (let change = 0; change < CHANGES; change += 1) {
+  const [at, word] = [keys + change, `changed${change}`];
+  await store.commit([mutation(at, JSON.stringify({ note: word }))]);
+  const committedMs = performance.now();
+  for (const handler of handlers)
+    handler({ kind: 'put', bucket: BUCKET, key: nameOf(at), context: () => '', by: 'ada', writtenAt: 0 });
+  while ((await search.find({ q: word, limit: 1, from: 0 })).hits.length === 0) await sleep(POLL_MS);
+  foundMs.push(performance.now() - committedMs);
+}
+await search.stop();
+const indexBytes = await sizeOf(join(dir, 'search'));
+const againMs = performance.now();
+search = open();
+await search.find({ q: 'a', limit: 1, from: 0 });
+const openedMs = performance.now() - againMs;
+await untilWhole();
+const comparedMs = performance.now() - againMs;
+await search.stop();
+await store.close();
+
+console.log(`  on disk ${mb(indexBytes)}, ${((100 * indexBytes) / dataBytes).toFixed(0)} % of the data`);
+console.log(
+  `  a change is found after ${median(foundMs).toFixed(0)} ms; opened again in ${openedMs.toFixed(0)} ms, compared in ${seconds(comparedMs)}`,
+);
+console.log(`  memory ${mb(builtBytes)} after building, at most ${mb(queriedBytes)} between queries`);
+console.log(`  p95 within ${P95_MS_MAX} ms: ${slowestMs <= P95_MS_MAX ? 'met' : 'MISSED'}`);
+console.log(
+  `  memory within ${mb(MEMORY_BYTES_MAX)}: ${Math.max(builtBytes, queriedBytes) <= MEMORY_BYTES_MAX ? 'met' : 'MISSED'}`,
+);
+
+interface Round {
+  readonly times: number[];
+  /** The number of queries with a hit. */
+  found: number;
+  cut: number;
+}
+
+function open(): Search {
+  return openSearch({
+    dataDir: dir,
+    store,
+    team: 'team',
+    partitions: PARTITIONS,
+    engine,
+    log: (_, text, fields) => console.error(text, fields),
+  });
+}
+
+async function ask(question: (record: number) => string, loose: boolean): Promise<Round> {
+  const round: Round = { times: [], found: 0, cut: 0 };
+  for (let at = 1; at <= QUESTIONS; at += 1) {
+    const askedMs = cpuMs();
+    const { hits, cut } = await search.find({ q: question((at * 7_919) % keys), loose, limit: 12, from: 0 });
+    round.times.push(cpuMs() - askedMs);
+    if (hits.length > 0) round.found += 1;
+    if (cut === true) round.cut += 1;
+  }
+  return round;
+}
+
+async function untilWhole(): Promise<void> {
+  while (!(await search.find({ q: 'nothing', limit: 1, from: 0 })).complete) await sleep(BUILD_POLL_MS);
+}
+
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
+}
+
+function mb(bytes: number): string {
+  return `${(bytes / 1e6).toFixed(1)} MB`;
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1e3).toFixed(1)} s`;
+}
+
+/** Collects garbage first, since the store and the queries also produce some. */
+function residentBytes(): number {
+  collect();
+  return process.memoryUsage().rss;
+}
+
+async function sizeOf(dir: string): Promise<number> {
+  const sizes = await Promise.all((await readdir(dir)).map(async (name) => (await stat(join(dir, name))).size));
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
