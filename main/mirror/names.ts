@@ -9,8 +9,8 @@ import type { Stat } from './ports.ts';
 export const OWN_FOLDER = '.ringleaf-mirror';
 
 const OWN = /(?:^|\/)\.ringleaf/i;
-/** The temporary files of downloads, and of the atomic saves of GNOME and JetBrains editors. */
-const TEMPORARY = /\.(?:crdownload|crswap|part)$|___jb_(?:tmp|old)___$|(?:^|\/)\.goutputstream-[^/]*$/;
+/** The temporary files of downloads, and of the atomic saves of office programs and editors. */
+const TEMPORARY = /\.(?:crdownload|crswap|part|tmp)$|___jb_(?:tmp|old)___$|(?:^|\/)\.goutputstream-[^/]*$/;
 const COPY = / \(conflict [^/]*[\da-f]{6}\)[^/]*$/;
 const WRITER_BYTES_MAX = 12;
 

@@ -32,8 +32,9 @@ export function teamOf({ engine, portsOf, files, jobs, merge }: MirrorServices, 
     async move(items) {
       const errors = new Map<string, unknown>();
       for (let at = 0; at < items.length; at += MOVES_MAX) {
-        signal.throwIfAborted();
         for (const [key, error] of await move(jobs, items.slice(at, at + MOVES_MAX))) errors.set(key, error);
+        // An interrupted job continues at the next start.
+        signal.throwIfAborted();
       }
       return errors;
     },

@@ -1,5 +1,7 @@
 /** The last known state of the folder on disk. Events only say where to look again. */
+import { ApiError } from '../contract/api-error.ts';
 import { eachLimit } from '../shared/each-limit.ts';
+import { t } from '../shared/messages/mirror.ts';
 import { isIgnored, parentOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
@@ -11,6 +13,8 @@ export interface Found extends Stat {
 /** Beyond this, the system's queue of events may have overflowed. */
 const TOUCHED_MAX = 1_000;
 const STATS_AT_ONCE = 8;
+/** A listing has this character where a name is not valid UTF-8. */
+const REPLACEMENT = '\uFFFD';
 
 export class Tree {
   readonly #disk: Disk;
@@ -77,6 +81,7 @@ export class Tree {
   async #scanFiles(paths: ReadonlySet<string>): Promise<boolean> {
     for (const path of paths) {
       const parent = parentOf(path);
+      if (path.includes(REPLACEMENT)) return false;
       if (this.#unreadable.has(path) || (parent !== '' && this.#found.get(parent)?.kind !== 'folder')) return false;
       const stat = await this.#disk.stat(path).catch(() => null);
       if (stat === null || stat?.kind === 'folder' || this.#found.get(path)?.kind === 'folder') return false;
@@ -92,6 +97,7 @@ export class Tree {
       if (isIgnored(path)) return;
       const stat = await this.#disk.stat(path).catch((error: unknown) => void unreadable.set(path, error));
       if (stat !== undefined) found.set(path, this.#withTime(path, stat));
+      else if (path.includes(REPLACEMENT)) unreadable.set(path, new ApiError('BAD_REQUEST', t.phrase('notUnicode')));
     });
     for (const path of paths) {
       const stat = found.get(path);

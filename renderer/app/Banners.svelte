@@ -24,6 +24,7 @@
   const pairingHost = getPairingHost();
   const leftDrafts = getUnsavedDrafts();
   const everywhere = getEverywhere();
+  const mayMirror = $derived(!app.isPhone && Boolean(app.status?.team));
   const DISMISSED_UPDATE = 'ringleaf.update-put-away';
   let dismissedRelease = $state(window.localStorage.getItem(DISMISSED_UPDATE));
   const newer = $derived(app.status === null ? null : newerRelease(app.members, app.status.version));
@@ -167,6 +168,9 @@
       {/if}
     {/snippet}
   </Banner>
+{/if}
+{#if mayMirror}
+  {#await import('../features/mirror/MirrorBanners.svelte') then { default: MirrorBanners }}<MirrorBanners />{/await}
 {/if}
 {#each warnings as warning, index (index)}
   {@const isAboutSpace = app.status?.disk.low?.includes(app.status.warnings[index] ?? '')}

@@ -51,6 +51,7 @@
   const rejoin = () => import('../features/team/RejoinDialog.svelte');
   const doctor = () => import('../features/diagnostics/DoctorDrawer.svelte');
   const goingBack = () => import('../features/history/GoBackDialog.svelte');
+  const mirror = () => import('../features/mirror/MirrorDialog.svelte');
   const labels = () => import('../features/labels/LabelsDialog.svelte');
   const sheet = () => import('../features/transfer/SheetDialog.svelte');
 </script>
@@ -104,6 +105,10 @@
 {:else if app.overlays.open === 'doctor'}
   <Later load={doctor}>
     {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}
+  </Later>
+{:else if app.overlays.open === 'mirror'}
+  <Later load={mirror}>
+    {#snippet children(MirrorDialog)}<MirrorDialog />{/snippet}
   </Later>
 {:else if app.overlays.open === 'labels'}
   <Later load={labels}>

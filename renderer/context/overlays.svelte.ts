@@ -16,6 +16,7 @@ export type Overlay =
   | 'restore-backup'
   | 'doctor'
   | 'labels'
+  | 'mirror'
   | null;
 
 export interface NewKey {
@@ -88,6 +89,8 @@ export class Overlays {
   guidePage: string | null = null;
   /** The records whose labels are printed. */
   labels = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] }>({ bucket: '', keys: [] });
+  /** The bucket that the mirror dialog is about. */
+  mirrorBucket = '';
   #holds = 0;
   #yields = 0;
   #newKey: ({ readonly name: KeyName } & NewKey) | null = null;
@@ -171,6 +174,11 @@ export class Overlays {
   showLabels(bucket: string, keys: readonly string[]): void {
     this.labels = { bucket, keys };
     this.show('labels');
+  }
+
+  showMirror(bucket: string): void {
+    this.mirrorBucket = bucket;
+    this.show('mirror');
   }
 
   showNewKey(bucket: string, kind: KeyKind | null = null, path = ''): void {

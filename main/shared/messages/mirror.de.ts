@@ -18,6 +18,7 @@ export default {
       'Die erreichbaren Geräte haben diese Version nicht. Speichern Sie die Datei erneut, um sie hinzuzufügen.',
     notReadable: 'Die Geräte, die das haben, sind offline.',
     listIncomplete: 'Einige Dateien fehlen vielleicht, weil die Geräte, die sie haben, offline sind.',
+    notUnicode: 'Der Name enthält unlesbare Zeichen. Benennen Sie das Element um.',
     noRoom: 'Auf dem Datenträger ist kein Platz für diese Datei.',
     diskError: 'Der Datenträger meldet einen Fehler: { $reason }',
   },

@@ -14,6 +14,7 @@ export const t = translator('mirroring', {
   unknownToTeam: 'The devices that are online do not have this version. Save the file again to add it.',
   notReadable: 'The devices that have this are offline.',
   listIncomplete: 'Some files may be missing, because the devices that have them are offline.',
+  notUnicode: 'The name has characters that cannot be read. Rename it.',
   noRoom: 'The disk has no room for this file.',
   diskError: 'The disk reported an error: { $reason }',
 });

@@ -6,6 +6,7 @@
     FileOutput,
     FilePlus2,
     FileSpreadsheet,
+    FolderSync,
     FolderX,
     History,
     PencilLine,
@@ -36,6 +37,7 @@
     'delete-folder': FolderX,
     'open-back': History,
     'open-trash': Trash2,
+    'open-mirror': FolderSync,
     'bucket-settings': SlidersHorizontal,
   };
 
@@ -45,6 +47,7 @@
     const remove = (): void => app.moves.askFor('deletion', [whole]);
     return app.actions.offer([
       { id: 'rename-folder', label: t('commandRenameFolder'), detail, run: () => app.moves.openDialog(whole) },
+      { id: 'open-mirror', label: t('mirrorFolder'), detail, run: () => app.overlays.showMirror(bucket) },
       { id: 'delete-folder', label: t('commandDeleteFolder'), detail, run: remove },
     ]);
   });

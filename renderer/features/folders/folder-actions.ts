@@ -3,7 +3,7 @@ import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
 export interface FolderAction {
-  readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'bucket-settings' | 'delete-folder';
+  readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'open-mirror' | 'bucket-settings' | 'delete-folder';
   readonly label: string;
   /** The action's shortcut key in the list. */
   readonly key?: string;
@@ -19,6 +19,7 @@ export function folderActions(
     { id: 'rename-folder', label: t('renameFolder'), run: () => moves.openDialog(whole) },
     { id: 'open-back', label: t('restoreFolder'), run: () => overlays.showRestore(bucket, null) },
     { id: 'open-trash', label: t('trash'), key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
+    { id: 'open-mirror', label: t('mirrorFolder'), run: () => overlays.showMirror(bucket) },
     { id: 'bucket-settings', label: t('folderSettings'), run: () => router.go({ screen: 'folder', bucket }) },
     { id: 'delete-folder', label: t('deleteFolder'), run: () => moves.askFor('deletion', [whole]) },
   ];

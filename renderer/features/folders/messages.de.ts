@@ -97,6 +97,7 @@ export default {
     deleteFolder: 'Ordner löschen…',
     restoreFolder: 'Auf einen Zeitpunkt zurücksetzen…',
     trash: 'Papierkorb',
+    mirrorFolder: 'Mit einem Ordner auf diesem Computer abgleichen…',
     folderSettings: 'Wie er gespeichert wird',
     newFolder: 'Neuer Ordner',
     newFolderName: 'Name',

@@ -93,6 +93,7 @@ export const t = translator('folders', {
   deleteFolder: 'Delete folder…',
   restoreFolder: 'Go back to a time…',
   trash: 'Trash',
+  mirrorFolder: 'Keep in step with a folder on this computer…',
   folderSettings: 'How it is kept',
   newFolder: 'New folder',
   newFolderName: 'Name',

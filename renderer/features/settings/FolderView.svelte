@@ -1,4 +1,5 @@
 <script lang="ts">
+  import MirrorSection from '../mirror/MirrorSection.svelte';
   import BucketSection from './BucketSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
   import { t } from './messages.ts';
@@ -15,4 +16,5 @@
   parent={{ route: { screen: 'advanced' }, label: t('advanced') }}
 >
   <BucketSection {bucket} />
+  <MirrorSection {bucket} />
 </SettingsPage>

@@ -11,6 +11,7 @@ const ELSEWHERE = new RegExp(
   `^renderer/features/(${[
     'backups/.*',
     'diagnostics/.*',
+    'mirror/.*',
     'settings/.*',
     'team/.*',
     'transfer/.*',

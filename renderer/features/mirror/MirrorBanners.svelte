@@ -1,0 +1,40 @@
+<script lang="ts">
+  /** Warns on every screen of a mirror that is paused or has failed. */
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import { t } from './messages.ts';
+  import { errorText, questionText } from './mirror-text.ts';
+  import { Mirrors } from './mirrors.svelte.ts';
+
+  const app = getApp();
+  const mirrors = new Mirrors(app);
+</script>
+
+{#each mirrors.all ?? [] as mirror (mirror.bucket)}
+  {@const { bucket, dir, question, error } = mirror}
+  {#if question !== undefined || error !== undefined}
+    <Banner tone="warn" testid="mirror-banner">
+      <span class="text">
+        {#if question !== undefined}
+          {@const { title, hint } = questionText(mirror, question)}
+          <strong>{title}</strong>
+          {hint}
+        {:else if error !== undefined}
+          <strong>{t('failedBanner', { folder: visible(bucket), dir })}</strong>
+          {errorText(error)}
+        {/if}
+      </span>
+      {#snippet actions()}
+        <Button onclick={() => app.overlays.showMirror(bucket)}>{t(question === undefined ? 'show' : 'decide')}</Button>
+      {/snippet}
+    </Banner>
+  {/if}
+{/each}
+
+<style>
+  .text {
+    overflow-wrap: anywhere;
+  }
+</style>

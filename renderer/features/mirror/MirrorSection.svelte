@@ -1,0 +1,34 @@
+<script lang="ts">
+  /** A folder's mirror in its settings. */
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { t } from './messages.ts';
+  import MirrorLine from './MirrorLine.svelte';
+  import { Mirrors } from './mirrors.svelte.ts';
+
+  let { bucket }: { bucket: string } = $props();
+  const app = getApp();
+  const mirrors = new Mirrors(app);
+  const mirror = $derived(mirrors.of(bucket));
+</script>
+
+<section aria-labelledby="settings-mirror" data-testid="settings-mirror">
+  <h2 id="settings-mirror">{t('heading')}</h2>
+  {#if mirror === undefined}<p>{t('intro')}</p>{:else}<MirrorLine {mirror} />{/if}
+  <Button onclick={() => app.overlays.showMirror(bucket)}>{t(mirror === undefined ? 'open' : 'manage')}</Button>
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    justify-items: start;
+    gap: var(--space-3);
+  }
+  section :global(button) {
+    max-width: 100%;
+    height: auto;
+    min-height: var(--control-height);
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,28 @@
+import type { Mirror, MirrorError, MirrorQuestion } from '../../../main/contract/index.ts';
+import { translated } from '../../../main/shared/phrases.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
+
+export function stateText({ state, problemCount }: Mirror): string {
+  return state === 'synced' && problemCount > 0 ? t('partly', { count: problemCount }) : t(state);
+}
+
+export function errorText({ phrase, message }: MirrorError): string {
+  return translated(phrase ?? message);
+}
+
+export function questionText(
+  { bucket, dir }: Mirror,
+  { reason, files }: MirrorQuestion,
+): { readonly title: string; readonly hint: string } {
+  const folder = visible(bucket);
+  return reason === 'folder-missing'
+    ? { title: t('folderMissing', { dir }), hint: t('folderMissingHint', { folder }) }
+    : { title: t('manyDeleted', { dir, count: files }), hint: t('manyDeletedHint', { folder }) };
+}
+
+export function examplesText({ examples, files }: MirrorQuestion): string {
+  const names = examples.map((path) => visible(path)).join(', ');
+  const count = files - examples.length;
+  return count > 0 ? t('examplesAndMore', { names, count }) : t('examples', { names });
+}
