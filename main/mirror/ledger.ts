@@ -108,13 +108,7 @@ export class Ledger {
       if (settings !== undefined) rows.set('', settingsRow(id, settings));
     }
     if (rows.size > 0) await this.#store.commit([...rows.values()]);
-    for (const { drop = [], set = [], begun = [], ended = [], settings } of changes) {
-      for (const path of drop) this.#drop(path);
-      for (const entry of set) this.#set(entry);
-      for (const swap of begun) this.#swaps.set(swap.name, swap);
-      for (const swap of ended) this.#swaps.delete(swap.name);
-      this.#settings = settings ?? this.#settings;
-    }
+    for (const change of changes) this.#apply(change);
   }
 
   /** Deletes all rows of the mirror. */
@@ -127,6 +121,14 @@ export class Ledger {
 
   async #read<T>(prefix: string): Promise<readonly T[]> {
     return (await this.#store.meta(prefix)).map(({ bytes }) => JSON.parse(Buffer.from(bytes).toString()) as T);
+  }
+
+  #apply({ drop = [], set = [], begun = [], ended = [], settings }: Change): void {
+    for (const path of drop) this.#drop(path);
+    for (const entry of set) this.#set(entry);
+    for (const swap of begun) this.#swaps.set(swap.name, swap);
+    for (const swap of ended) this.#swaps.delete(swap.name);
+    this.#settings = settings ?? this.#settings;
   }
 
   #set(entry: Entry): void {

@@ -11,7 +11,7 @@ import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { covers, union, unionOf, type CausalContext, type ReadOutcome } from '../../p2p/index.ts';
-import { checkFileSize } from '../files/uploads.ts';
+import { checkFileSize, type EncodedManifest } from '../files/uploads.ts';
 import { typeOfName } from '../formats/name-type.ts';
 import { toKey } from '../formats/names.ts';
 import { covering, dotOf, hashOf } from '../moves/marks.ts';
@@ -108,7 +108,7 @@ export async function recoverWrites(space: Workspace): Promise<void> {
 }
 
 async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat): Promise<Write | Change> {
-  const { bucket, disk, team, tree } = space;
+  const { bucket, disk, tree } = space;
   const { path, key } = entry;
   toKey(key);
   checkFileSize(size);
@@ -135,6 +135,19 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
   if (read !== undefined && same[0] !== undefined && isReplacing !== true && !isBehind(bucket, entry, read))
     return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
 
+  const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
+  if (stored === undefined) {
+    await hasChanged();
+    return {};
+  }
+  const past = unionOf([pastOf(entry), covering(same), alsoReplaced(entry, read)]);
+  const put = { ...stored, context: entry.context, past, writeId: writeIdOf(space, entry, stamp, stored.value) };
+  return { entry, put, next: { ...file, past: undefined, base: hashOfBytes(stored.value) } };
+}
+
+/** Stores the parts of a large file, and returns its manifest. `undefined` if the file has changed meanwhile. */
+async function upload({ bucket, disk, team, ledger }: Workspace, file: Entry): Promise<EncodedManifest | undefined> {
+  const { path, key, contentType, size, stamp, hash } = file;
   const uploaded = createHash('sha256');
   async function* chunks(): AsyncGenerator<Buffer, void> {
     for await (const chunk of disk.read(path)) {
@@ -142,15 +155,9 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
       yield chunk;
     }
   }
-  const uploadId = hashOf(space.ledger.settings.id, stamp, hash);
-  const stored =
-    bytes === undefined
-      ? await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks())
-      : { value: bytes, contentType };
-  if (bytes === undefined && ((await hasChanged()) || uploaded.digest('base64url') !== hash)) return {};
-  const past = unionOf([pastOf(entry), covering(same), alsoReplaced(entry, read)]);
-  const put = { ...stored, context: entry.context, past, writeId: writeIdOf(space, entry, stamp, stored.value) };
-  return { entry, put, next: { ...file, past: undefined, base: hashOfBytes(stored.value) } };
+  const uploadId = hashOf(ledger.settings.id, stamp, hash);
+  const manifest = await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks());
+  return uploaded.digest('base64url') === hash ? manifest : undefined;
 }
 
 async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | Change> {

@@ -42,8 +42,6 @@ export async function stage(
   const name = space.newId();
   const path = pathIn(space, STAGED + name);
   const manifest = decodeManifest(version.value, version.contentType);
-  if (manifest !== undefined && manifest.size > (await disk.roomBytes()))
-    throw new ApiError('STORE_READ_ONLY', t.phrase('noRoom'));
   const hash = createHash('sha256');
   async function* chunks(): AsyncGenerator<Uint8Array, void> {
     for await (const chunk of manifest === undefined ? [version.value] : team.files.read(manifest)) {
@@ -51,7 +49,12 @@ export async function stage(
       yield chunk;
     }
   }
-  await disk.create(path, chunks(), old?.path);
+  if (manifest === undefined) await disk.create(path, chunks(), old?.path);
+  else
+    await space.downloads.take(async () => {
+      if (manifest.size > (await disk.roomBytes())) throw new ApiError('STORE_READ_ONLY', t.phrase('noRoom'));
+      await disk.create(path, chunks(), old?.path);
+    });
   const { id = '', modified = '' } = (await disk.stat(path)) ?? {};
   return { name, old, modified, next: { ...next, ...factsOf(version), hash: hash.digest('base64url'), stamp: '', id } };
 }
@@ -68,7 +71,7 @@ export async function perform(space: Workspace, plans: ReadonlyMap<string, reado
       if (isOn) {
         await run(space, swap, outcome).catch((error: unknown) => space.unfetched.add(key, error));
         isOn = swap.next === undefined ? outcome.isAside : outcome.isPlaced;
-        if (!isOn) for (const entry of [swap.old, swap.next]) if (entry) space.changed.add(entry.key);
+        if (!isOn) fetchAgain(space, swap);
       }
       changes.push(await changeOf(space, swap, outcome));
     }
@@ -78,16 +81,16 @@ export async function perform(space: Workspace, plans: ReadonlyMap<string, reado
 
 /** Ends the swaps that a crash or an error has interrupted, by what is on the disk. */
 export async function recoverSwaps(space: Workspace): Promise<void> {
-  const { disk, ledger, changed } = space;
+  const { disk, ledger } = space;
   const { swaps } = ledger;
   const changes: Change[] = [];
   for (const swap of swaps) {
-    const { name, old, next } = swap;
+    const { name, next } = swap;
     // A file that was placed and then replaced counts as not placed. Its successor is then a new file.
     const isPlaced = next !== undefined && (await disk.stat(next.path))?.id === next.id;
     const isAside = (await disk.stat(pathIn(space, ASIDE + name))) !== undefined || (isPlaced && isRename(swap));
     changes.push(await changeOf(space, swap, { isAside, isPlaced }));
-    for (const entry of [old, next]) if (entry) changed.add(entry.key);
+    fetchAgain(space, swap);
   }
   await finish(space, swaps, changes);
 }
@@ -166,6 +169,10 @@ async function look({ disk, tree }: Workspace, path: string): Promise<Stat | und
   const stat = await disk.stat(path).catch(() => undefined);
   tree.note(path, stat);
   return stat;
+}
+
+function fetchAgain({ changed }: Workspace, { old, next }: Swap): void {
+  for (const entry of [old, next]) if (entry !== undefined) changed.add(entry.key);
 }
 
 function isRename({ old, next }: Swap): boolean {

@@ -8,6 +8,7 @@ import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorProblem, MirrorQuestion } from '../contract/index.ts';
 import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { Semaphore } from '../files/semaphore.ts';
 import { splitExtension } from '../formats/name-type.ts';
 import { t } from '../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent } from './deletions.ts';
@@ -65,6 +66,7 @@ export class Sync {
       tree: new Tree(ports.disk, ports.nowMs, onFolder),
       unstored: new Failures(ports.nowMs),
       unfetched: new Failures(ports.nowMs),
+      downloads: new Semaphore(1),
       changed: new Set(),
     };
   }

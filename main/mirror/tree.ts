@@ -1,4 +1,5 @@
 /** The last known state of the folder on disk. Events only say where to look again. */
+import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { t } from '../shared/messages/mirror.ts';
@@ -81,8 +82,13 @@ export class Tree {
   async #scanFiles(paths: ReadonlySet<string>): Promise<boolean> {
     for (const path of paths) {
       const parent = parentOf(path);
-      if (path.includes(REPLACEMENT)) return false;
-      if (this.#unreadable.has(path) || (parent !== '' && this.#found.get(parent)?.kind !== 'folder')) return false;
+      if (path.includes(REPLACEMENT) || path.endsWith(BACKUP_MARKER)) return false;
+      if (
+        this.#unreadable.has(path) ||
+        this.#unreadable.has(parent) ||
+        (parent !== '' && this.#found.get(parent)?.kind !== 'folder')
+      )
+        return false;
       const stat = await this.#disk.stat(path).catch(() => null);
       if (stat === null || stat?.kind === 'folder' || this.#found.get(path)?.kind === 'folder') return false;
       this.note(path, stat);
@@ -92,7 +98,10 @@ export class Tree {
 
   async #walk(folder: string, id: string, found: Map<string, Found>, unreadable: Map<string, unknown>): Promise<void> {
     this.#onFolder(folder, id);
-    const paths = (await this.#disk.list(folder)).map((name) => (folder === '' ? name : `${folder}/${name}`));
+    const names = await this.#disk.list(folder);
+    // Each backup would otherwise contain the earlier ones.
+    if (names.includes(BACKUP_MARKER)) throw new ApiError('BAD_REQUEST', t.phrase('hasBackups'));
+    const paths = names.map((name) => (folder === '' ? name : `${folder}/${name}`));
     await eachLimit(paths, STATS_AT_ONCE, async (path) => {
       if (isIgnored(path)) return;
       const stat = await this.#disk.stat(path).catch((error: unknown) => void unreadable.set(path, error));

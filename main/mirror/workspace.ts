@@ -1,4 +1,5 @@
 /** The state that the steps of a pass share. */
+import type { Semaphore } from '../files/semaphore.ts';
 import type { Ledger } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
 import type { SyncPorts } from './ports.ts';
@@ -13,6 +14,8 @@ export interface Workspace extends SyncPorts {
   readonly unstored: Failures;
   /** Keys that could not be written to the disk. */
   readonly unfetched: Failures;
+  /** Large files are fetched in turn, so that each sees the room that the others have left. */
+  readonly downloads: Semaphore;
   /** The keys that may differ from their files. */
   readonly changed: Set<string>;
 }

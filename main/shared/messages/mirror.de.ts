@@ -19,6 +19,7 @@ export default {
     notReadable: 'Die Geräte, die das haben, sind offline.',
     listIncomplete: 'Einige Dateien fehlen vielleicht, weil die Geräte, die sie haben, offline sind.',
     notUnicode: 'Der Name enthält unlesbare Zeichen. Benennen Sie das Element um.',
+    hasBackups: 'Dieser Ordner enthält Sicherungen von Ringleaf, die ausgelassen werden.',
     noRoom: 'Auf dem Datenträger ist kein Platz für diese Datei.',
     diskError: 'Der Datenträger meldet einen Fehler: { $reason }',
   },

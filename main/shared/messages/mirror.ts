@@ -15,6 +15,7 @@ export const t = translator('mirroring', {
   notReadable: 'The devices that have this are offline.',
   listIncomplete: 'Some files may be missing, because the devices that have them are offline.',
   notUnicode: 'The name has characters that cannot be read. Rename it.',
+  hasBackups: 'This folder holds backups of Ringleaf, which are left out.',
   noRoom: 'The disk has no room for this file.',
   diskError: 'The disk reported an error: { $reason }',
 });

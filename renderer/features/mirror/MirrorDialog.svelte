@@ -73,7 +73,9 @@
           <p><strong>{title}</strong> {hint}</p>
           {#if question.files > 0}<p class="quiet">{examplesText(question)}</p>{/if}
           <div class="answers">
-            <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>{t('restore')}</Button>
+            <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
+              {t('restore')}
+            </Button>
             {#if question.files > 0}
               <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>{t('delete')}</Button>
             {/if}

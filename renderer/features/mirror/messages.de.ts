@@ -5,7 +5,8 @@ export default {
   mirrorWindow: {
     heading: 'Ordner auf diesem Computer',
     title: '„{ $folder }“ abgleichen',
-    intro: 'Die Notizen und Dateien liegen dann auch in einem Ordner auf diesem Computer, wo jedes Programm sie nutzen kann. Änderungen gehen in beide Richtungen.',
+    intro:
+      'Die Notizen und Dateien liegen dann auch in einem Ordner auf diesem Computer, wo jedes Programm sie nutzen kann. Änderungen gehen in beide Richtungen.',
     joinHint: 'Dateien, die schon in diesem Ordner liegen, kommen für das ganze Team zu „{ $folder }“ hinzu.',
     diskFolder: 'Ordner auf diesem Computer',
     open: 'Mit einem Ordner auf diesem Computer abgleichen…',
@@ -29,13 +30,14 @@ export default {
      *[other] { $count } Dateien
     }`,
     conflicts: `{ $count ->
-      [one] Eine Datei hat „conflict“ im Namen. Löschen Sie die Version, die Sie nicht möchten, oder wählen Sie unter „Zusammenführen“.
-     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die Versionen, die Sie nicht möchten, oder wählen Sie unter „Zusammenführen“.
+      [one] Eine Datei hat „conflict“ im Namen. Löschen Sie die Version, die Sie nicht möchten, oder wählen Sie unter „Konflikte“.
+     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die Versionen, die Sie nicht möchten, oder wählen Sie unter „Konflikte“.
     }`,
     problems: 'Nicht abgeglichen',
     more: 'und { $count } weitere',
     folderMissing: 'Der Ordner { $dir } fehlt oder wurde ersetzt.',
-    folderMissingHint: '„{ $folder }“ ist unverändert. Liegt der Ordner auf einem Laufwerk, schließen Sie es an. Dann geht es von selbst weiter.',
+    folderMissingHint:
+      '„{ $folder }“ ist unverändert. Liegt der Ordner auf einem Laufwerk, schließen Sie es an. Dann geht es von selbst weiter.',
     manyDeleted: `{ $count ->
       [one] Eine weitere Datei fehlt in { $dir }.
      *[other] { $count } Dateien fehlen in { $dir }.

@@ -1,6 +1,7 @@
 /** The passes of a mirror, on a disk in memory and in a simulated team. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { MARKER_FILE } from '../../../../main/backup/daily/layout.ts';
 import { isCopyName } from '../../../../main/mirror/names.ts';
 import { moveKey } from '../../../../main/moves/move-key.ts';
 import { movedTo } from '../../../../main/moves/trail.ts';
@@ -81,7 +82,11 @@ test('MI-3 a conflict is a copy, which never becomes a key', async () => {
   assert.deepEqual([mirrored.report.conflicts, mirrored.report.problemCount], [1, 1]);
 });
 
-const RESOLUTIONS: readonly (readonly [string, (mirrored: Mirrored, copy: string) => unknown, Record<string, string>])[] = [
+const RESOLUTIONS: readonly (readonly [
+  string,
+  (mirrored: Mirrored, copy: string) => unknown,
+  Record<string, string>,
+])[] = [
   ['deleting the copy', ({ disk }, copy) => disk.remove(copy), { 'a.md': 'mine' }],
   ['deleting the file', ({ disk }) => disk.remove('a.md'), { 'a.md': 'theirs' }],
   ['renaming the copy onto the file', ({ disk }, copy) => disk.rename(copy, 'a.md'), { 'a.md': 'theirs' }],
@@ -161,10 +166,11 @@ test('MI-7 a move in the team renames the file, and takes an edit of the old fil
   assert.deepEqual([disk.nodes.get('e/a.md') === inode, disk.nodes.has('d')], [true, false]);
 });
 
-test('MI-7 an atomic save is an edit, and temporary files stay out', async () => {
+test('MI-7 an atomic save is an edit, and temporary files and backups stay out', async () => {
   const mirrored = await withFiles({ 'a.md': 'one' });
   const { disk } = mirrored;
   for (const path of ['.a.md.swp', '~$a.md', 'big.zip.crdownload', 'x.tmp', '.git/HEAD']) disk.write(path, 'x');
+  for (const name of [MARKER_FILE, 'today']) disk.write(`backups/${name}`, 'x');
   disk.rename('a.md', 'a.md.bak');
   await mirrored.run(500);
   disk.write('a.md', 'two');
@@ -251,7 +257,9 @@ test('MI-11 names that a disk cannot have get distinct files, whose edits reach 
   await mirrored.run();
   const paths = Object.keys(mirrored.disk.texts);
   assert.equal(new Set(paths.map((path) => path.normalize().toLowerCase())).size, keys.length + 1);
-  assert.ok(paths.includes(`${'Büro'.normalize('NFD')}/new.md`) && !paths.some((path) => /[:?]|^\.\.\/|^CON/.test(path)));
+  assert.ok(
+    paths.includes(`${'Büro'.normalize('NFD')}/new.md`) && !paths.some((path) => /[:?]|^\.\.\/|^CON/.test(path)),
+  );
   for (const [path, text] of Object.entries(mirrored.disk.texts)) mirrored.disk.write(path, `${text}!`);
   for (const [path, text] of Object.entries(mirrored.disk.texts))
     if (/^docs\//i.test(text)) mirrored.disk.write(path.replace('a.md', 'b.md'), text.replace('a.md', 'b.md'));
