@@ -96,6 +96,7 @@ test('IM-107 a dropped folder is previewed, imported and undone', TIMEOUT, async
   await page.getByTestId('import-undo').click();
   await runIn(page, 'undone').waitFor();
   assert.deepEqual(await keysIn('Allotment'), []);
+  await page.getByTestId('bucket').waitFor({ state: 'detached' });
   await close(opened);
 });
 

@@ -3,9 +3,13 @@ import type { t } from './messages.ts';
 
 export default {
   notes: {
-    propertyTags: 'Tags',
-    propertyCreated: 'Erstellt',
-    propertyUpdated: 'Geändert',
+    property_tags: 'Tags',
+    property_created: 'Erstellt',
+    property_updated: 'Geändert',
+    property_source: 'Quelle',
+    property_author: 'Von',
+    property_reminder: 'Erinnerung',
+    property_color: 'Farbe',
     heading1: 'Überschrift 1',
     heading1Detail: 'Titel',
     heading2: 'Überschrift 2',

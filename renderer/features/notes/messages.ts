@@ -1,9 +1,13 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('notes', {
-  propertyTags: 'Tags',
-  propertyCreated: 'Created',
-  propertyUpdated: 'Changed',
+  property_tags: 'Tags',
+  property_created: 'Created',
+  property_updated: 'Changed',
+  property_source: 'Source',
+  property_author: 'Author',
+  property_reminder: 'Reminder',
+  property_color: 'Colour',
   heading1: 'Heading 1',
   heading1Detail: 'title',
   heading2: 'Heading 2',

@@ -13,11 +13,8 @@ export interface Property {
   readonly text: string | undefined;
 }
 
-const LABELS = new Map<string, 'propertyTags' | 'propertyCreated' | 'propertyUpdated'>([
-  ['tags', 'propertyTags'],
-  ['created', 'propertyCreated'],
-  ['updated', 'propertyUpdated'],
-]);
+/** The fields that imports write. Their names are translated. */
+const FIELDS = ['tags', 'created', 'updated', 'source', 'author', 'reminder', 'color'] as const;
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
 /** Returns one entry for each line. It is `undefined` unless the line is a field or an item of a field's list. */
@@ -28,9 +25,14 @@ export function propertiesOf(frontMatter: string): readonly (Property | undefine
     if (lead === undefined) return undefined;
     field = name ?? field;
     const value = line.slice(lead.length);
-    const known = LABELS.get(name ?? '');
+    const known = FIELDS.find((one) => one === name);
     const tags = frontMatterTags(`${field}: ${value}`);
-    return { label: known === undefined ? (name ?? '') : t(known), valueAt: lead.length, tags, text: textOf(value) };
+    return {
+      label: known === undefined ? (name ?? '') : t(`property_${known}`),
+      valueAt: lead.length,
+      tags,
+      text: textOf(value),
+    };
   });
 }
 

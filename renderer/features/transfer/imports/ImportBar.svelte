@@ -79,6 +79,6 @@
     overflow-wrap: anywhere;
   }
   .bar {
-    flex: 1;
+    flex: 1 0 2rem;
   }
 </style>

@@ -7,6 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Progress from '../../../ui/Progress.svelte';
+  import { saveViewSettings } from '../../table/view-settings.ts';
   import ErrorCard from '../ErrorCard.svelte';
   import Contents from './Contents.svelte';
   import LeftOut from './LeftOut.svelte';
@@ -41,7 +42,12 @@
 
   /** An export that holds only tables writes nothing into the import's own folder. */
   async function open(): Promise<void> {
-    const { bucket, tables } = run;
+    const { bucket, tables, counts } = run;
+    // A folder with columns opens as a table, which would hide the notes of a workspace that has one small database.
+    if (tables.includes(bucket) && counts.notes > 2 * counts.records) {
+      saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket, { view: 'list' });
+      app.overlays.sheetImports += 1;
+    }
     await app.refreshBuckets();
     app.router.go({ screen: 'keys', bucket: [bucket, ...tables].find((one) => app.buckets?.includes(one)) ?? bucket });
     close();

@@ -10,6 +10,7 @@ const UNSEEN = 'ringleaf.imports-unseen';
 export class ImportRuns {
   readonly #api: RunsApi;
   readonly #storage: Pick<Storage, 'getItem' | 'setItem'>;
+  readonly #onEnded: () => void;
   readonly #followed = new Set<string>();
   /** Newest first. */
   #all = $state.raw<readonly FileImport[]>([]);
@@ -20,8 +21,9 @@ export class ImportRuns {
   /** The latest import that can be undone. */
   readonly undoable = $derived(this.#all.find(isUndoable));
 
-  constructor(api: RunsApi, storage: Pick<Storage, 'getItem' | 'setItem'>) {
+  constructor(api: RunsApi, storage: Pick<Storage, 'getItem' | 'setItem'>, onEnded: () => void) {
     this.#api = api;
+    this.#onEnded = onEnded;
     this.#storage = storage;
     this.#unseen = storage.getItem(UNSEEN)?.match(/\S+/g) ?? [];
   }
@@ -59,6 +61,7 @@ export class ImportRuns {
     try {
       for (let run = this.get(id); run !== undefined && isRunning(run); run = this.get(id))
         this.update(await this.#api.awaitFileImport({ id }));
+      this.#onEnded();
     } catch {
       // The refresh after a reconnect follows the import again.
     } finally {
@@ -86,7 +89,8 @@ const runsByApp = new WeakMap<App, ImportRuns>();
 
 /** The window's imports. They are created on first use, so that this module stays out of the first script. */
 export function importRunsOf(app: App): ImportRuns {
-  const runs = runsByApp.get(app) ?? new ImportRuns(app.client, window.localStorage);
+  // An undo can leave a folder empty, which then leaves the menu.
+  const runs = runsByApp.get(app) ?? new ImportRuns(app.client, window.localStorage, () => void app.refreshBuckets());
   runsByApp.set(app, runs);
   return runs;
 }

@@ -17,6 +17,7 @@ const GENERATED_NAMES = [
   [/^takeout(?:-\d|$)/i, 'Google Keep'],
 ] as const;
 const SEVERAL_NAME = 'Imported';
+const NOTEBOOKS_NAME = 'Evernote';
 /* eslint-enable ringleaf/no-bare-text */
 
 const BACKUP_START = /^\s*\{\s*"bucket"\s*:/;
@@ -33,6 +34,7 @@ export function pickedIn(files: readonly File[]): readonly Picked[] {
 
 /** The suggested name of a new folder: "Recipes.enex" becomes "Recipes". */
 export function folderNameOf(items: readonly Picked[]): string {
+  if (items.length > 1 && items.every(({ name }) => /\.enex$/i.test(name))) return NOTEBOOKS_NAME;
   const names = new Set(
     items.map(({ name, folder }) => {
       const stem = folder === undefined ? name.replace(/(?:\.tar)?\.[^.]*$/, '') : name;

@@ -87,10 +87,11 @@ test('IM-101 the new folder is named after the export', () => {
     [`${id}_Export-${id}.zip`],
     ['takeout-20261226T101500Z-001.zip', 'takeout-20261226T101500Z-002.zip'],
     ['a.enex', 'b.enex'],
+    ['a.zip', 'b.zip'],
   ];
   assert.deepEqual(
     sources.map((names) => folderNameOf(named(...names))),
-    ['Recipes 2.0', 'Notion', 'Google Keep', 'Imported'],
+    ['Recipes 2.0', 'Notion', 'Google Keep', 'Evernote', 'Imported'],
   );
   assert.equal(folderNameOf(folderOf('Vault v1.2', [['a.md', '']])), 'Vault v1.2');
   const long = new ImportDraft(member().api, named(`${'ü'.repeat(100)}.zip`), null);
@@ -178,7 +179,7 @@ test('IM-105 a later window shows a result until it is seen', async () => {
       fileImports: () => Promise.resolve({ imports }),
       awaitFileImport: () => new Promise<never>(() => {}),
     };
-    const runs = new ImportRuns(api, storage);
+    const runs = new ImportRuns(api, storage, () => undefined);
     await runs.refresh();
     return runs;
   };
