@@ -116,7 +116,7 @@ export class UnreadableError extends Error {
   readonly path: string;
 
   constructor(path: string) {
-    super(`${path} cannot be read`);
+    super(path);
     this.path = path;
   }
 }
