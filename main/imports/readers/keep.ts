@@ -207,7 +207,8 @@ function bodyOf({ textContent, textContentHtml }: Note): string {
 function markdownOfLine(line: string): string {
   const [marker = ''] = /^\s*(?:[-*+]|\d{1,9}[.)]) (?=\S)/.exec(line) ?? [];
   const parts = line.slice(marker.length).split(/(https?:\/\/\S+)/);
-  return marker + escapeLineStarts(parts.map((part, at) => (at % 2 === 0 ? escaped(part) : part)).join(''));
+  const plain = (part: string): string => escaped(part).replaceAll(/&(?=#?\w{1,32};)/g, '\\&');
+  return marker + escapeLineStarts(parts.map((part, at) => (at % 2 === 0 ? plain(part) : part)).join(''));
 }
 
 function checklistOf({ listContent }: Note): string {

@@ -41,7 +41,7 @@ function columnOf(name: string, database: Database, workspace: Workspace): Colum
   const cellOf = (row: Row): string => row.cells.get(name) ?? '';
   if (name === titleName) {
     // The table shows the key as the title.
-    const hidden = [...records].every(([{ title }, { key }]) => title === '' || title === key);
+    const hidden = [...records].every(([{ title }, { key }]) => title === '' || title.normalize('NFC') === key);
     return { spec: { ...named, ...TEXT.proposal, ...(hidden && { hidden }) }, valueOf: cellOf };
   }
   const targetsOf = (row: Row, record: Place): Targets => {

@@ -33,11 +33,12 @@ export function csvGrid(text: string): Grid {
   const separator = SEPARATORS.find((one) => widthOf(one) > 1) ?? ',';
   const [head, ...rows] = csvRows(text, separator);
   const names = head?.cells ?? [];
-  return { names, rows: rows.filter(({ cells }) => names.length === 1 || cells.length > 1 || cells[0] !== '') };
+  return { names, rows: rows.filter(({ cells }) => names.length === 1 || cells.length > 1 || cells[0]?.trim() !== '') };
 }
 
 export function tableOf(grid: Grid, pages: readonly RowPage[]): Table {
-  const width = grid.rows.reduce((most, { cells }) => Math.max(most, cells.length), grid.names.length);
+  const widthOf = (cells: readonly string[]): number => cells.findLastIndex((cell) => cell.trim() !== '') + 1;
+  const width = grid.rows.reduce((most, { cells }) => Math.max(most, widthOf(cells)), widthOf(grid.names));
   const names = distinctNames(Array.from({ length: Math.max(1, width) }, (_, at) => grid.names[at] ?? ''));
   const titleName = names[titleColumn(grid, pages)] ?? '';
   const byId = new Map(pages.map((page) => [page.id, page]));

@@ -30,7 +30,7 @@ test('IM-41 a Keep note keeps its text, ticks, labels and dates', async () => {
       ],
       annotations: [{ url: 'https://example.org/a', title: 'Offer' }],
     }),
-    'Plain.json': note({ title: 'Plain', textContent: '# 1\n- a\n[[b]] https://example.org/_a_\n---' }),
+    'Plain.json': note({ title: 'Plain', textContent: '# 1\n- a\n[[b]] &lt; https://example.org/_a_\n---' }),
     'Bold.json': note({ title: 'Bold', textContentHtml: '<p><span style="font-weight:700">a</span></p><p>b</p>' }),
   });
   assert.equal(
@@ -39,7 +39,7 @@ test('IM-41 a Keep note keeps its text, ticks, labels and dates', async () => {
       '- [x] Milk\n- [ ] 2 \\* 3 \\* eggs\n\n[Offer](https://example.org/a)\n',
   );
   assert.deepEqual(tags('Shop.md'), ['at-home', '_2026']);
-  assert.ok(text('Plain.md').endsWith('\\# 1\n- a\n\\[\\[b\\]\\] https://example.org/_a_\n\\---\n'));
+  assert.ok(text('Plain.md').endsWith('\\# 1\n- a\n\\[\\[b\\]\\] \\&lt; https://example.org/_a_\n\\---\n'));
   assert.ok(text('Bold.md').endsWith('---\n**a**\nb\n'));
 });
 

@@ -162,3 +162,12 @@ test('IM-55 the HTML export keeps ticks, pictures and the stated types of column
   assert.deepEqual(tables.get('b')?.[3], { field: 'Room', label: 'Room', kind: 'choice', choices: ['Shed'] });
   assert.deepEqual(links('Home/Tools/Saw.md'), ['Saw', '!Home/a.png']);
 });
+
+test('IM-53 a database that a spreadsheet saved again has the same columns and rows', async () => {
+  const { keys, tables } = await imported({ [`A ${id(1)}.csv`]: 'Name;Hours;\r\nSa\u0308ge;1;\r\n  \r\n' });
+  assert.deepEqual(keys, ['A.md', 'Säge']);
+  assert.deepEqual(tables.get('b'), [
+    { field: 'Name', label: 'Name', kind: 'text', hidden: true },
+    { field: 'Hours', label: 'Hours', kind: 'number' },
+  ]);
+});
