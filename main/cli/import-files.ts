@@ -14,6 +14,7 @@ const REASONS: Readonly<Record<LeftOutReason, string>> = {
   encrypted: 'encrypted',
   missing: 'missing from the export',
   damaged: 'unreadable',
+  truncated: 'truncated: the file ends too early, and its last notes are missing',
   unsupported: 'not supported',
   link: 'a symbolic link',
   name: 'an unsafe or too long name',

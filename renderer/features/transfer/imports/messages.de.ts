@@ -122,8 +122,8 @@ export default {
      *[other] { $count } Elemente sind mit einem Passwort geschützt
     }`,
     leftOut_missing: `{ $count ->
-      [one] 1 Bild oder Anhang fehlt im Export
-     *[other] { $count } Bilder oder Anhänge fehlen im Export
+      [one] 1 Bild, Anhang oder verlinkte Notiz fehlt im Export
+     *[other] { $count } Bilder, Anhänge oder verlinkte Notizen fehlen im Export
     }`,
     leftOut_size: `{ $count ->
       [one] 1 Datei ist zu groß

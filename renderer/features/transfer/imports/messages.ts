@@ -119,8 +119,8 @@ export const t = translator('importing', {
    *[other] { $count } items are locked with a password
   }`,
   leftOut_missing: `{ $count ->
-    [one] 1 picture or attachment is missing from the export
-   *[other] { $count } pictures or attachments are missing from the export
+    [one] 1 picture, attachment or linked note is missing from the export
+   *[other] { $count } pictures, attachments or linked notes are missing from the export
   }`,
   leftOut_size: `{ $count ->
     [one] 1 file is too large
