@@ -245,8 +245,11 @@ export function openIndex(file: string): IndexCalls {
         if (database.inTransaction) inTransaction(() => vocabulary.flush());
         for (const loose of looseMatchesOf(query.loose, vocabulary)) {
           isCut ||= loose.isCut;
+          const matching = rows('words', loose.match, most + found.size);
+          // `words` includes the names, and an expansion is costly to open in a second table.
+          if (matching.every((row) => found.has(idOf(row)))) continue;
           add(rows('names', loose.match, NAMED_MAX), ({ key }) => key.length);
-          if (found.size < from + limit) add(rows('words', loose.match, most + found.size), ({ length }) => length);
+          add(matching, ({ length }) => length);
           if (found.size >= from + limit) break;
         }
       }
@@ -303,7 +306,7 @@ function prepared(file: string): Database {
   const database = new sqlite.Database(file);
   // This SQLite build has no shared memory, so WAL needs exclusive locking. The log is synced once for many changes.
   database.exec(
-    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -16000;',
+    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -12000;',
   );
   return database;
 }

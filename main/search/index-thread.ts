@@ -12,12 +12,15 @@ interface Waiting {
 /** The worker's path differs between the sources and the bundle. */
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './search-worker.js', import.meta.url);
 
+/** With V8's default limits, garbage takes 60 MB more. The live heap is below 20 MB, since the index is outside it. */
+const HEAP = { maxYoungGenerationSizeMb: 6, maxOldGenerationSizeMb: 512 };
+
 /** @param onEnd Called once when the thread exits. Pending and later calls are rejected. */
 export function startIndex(file: string, onEnd: (error: Error) => void): Index {
   const waiting = new Map<number, Waiting>();
   let last = 0;
   let ended: Error | undefined;
-  const worker = new Worker(SCRIPT, { workerData: { file } });
+  const worker = new Worker(SCRIPT, { workerData: { file }, resourceLimits: HEAP });
   // The worker must not keep the process alive.
   worker.unref();
   worker.on('message', (reply: Reply) => {

@@ -15,7 +15,7 @@ setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
 const QUESTIONS = 100;
-const ROUNDS = 3;
+const ROUNDS = 2;
 const CHANGES = 5;
 const POLL_MS = 20;
 const BUILD_POLL_MS = 250;
