@@ -21,7 +21,8 @@ const RUN = new RegExp(`${LETTER}+(?:(?:${JOINT})${LETTER}+)*`, 'gu');
 const WORD = new RegExp(`${LETTER}+`, 'gu');
 /** Matches only runs of several words. */
 const JOINED_RUN = new RegExp(`(?<!${LETTER})${LETTER}+(?:(?:${JOINT})${LETTER}+)+`, 'gu');
-const HAS_JOINT = new RegExp(`(?:${JOINT})${LETTER}`, 'u');
+/** A quick test that spares most lines `JOINED_RUN`. */
+const MAY_JOIN = /[-\u2010-\u2013\u2212_'’\d]/;
 /** `12.50` is not a spelling of `1250`. */
 const DECIMAL = /^\d+[.,]\d{1,2}$/;
 
@@ -66,8 +67,8 @@ function spellingsOf(run: string): Spellings {
 export function joinedTermsOf(text: string): ReadonlyMap<string, string> {
   const terms = new Map<string, string>();
   for (const letters of foldingsOf(text)) {
-    if (!HAS_JOINT.test(letters)) continue;
-    for (const run of withoutUnspaced(letters).match(JOINED_RUN) ?? [])
+    const lines = letters.split('\n').filter((line) => MAY_JOIN.test(line));
+    for (const run of withoutUnspaced(lines.join('\n')).match(JOINED_RUN) ?? [])
       if (!DECIMAL.test(run)) terms.set(JOINED + shortened((run.match(WORD) ?? []).join('')), run);
   }
   return terms;
