@@ -26,7 +26,7 @@ export async function holdsFiles(path: string): Promise<boolean> {
   const found = await stat(path).catch(() => undefined);
   if (found?.isFile() !== true) return found?.isDirectory() === true;
   const { formatOfFile } = await import('../imports/sources/recognize.ts');
-  return /\.(?:zip|jex|tar)$/i.test(path) ? true : (await formatOfFile(path).catch(() => 'other')) !== 'other';
+  return /\.(?:docx|enex)$/i.test(path) ? true : (await formatOfFile(path).catch(() => 'other')) !== 'other';
 }
 
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {

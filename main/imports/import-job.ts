@@ -6,7 +6,7 @@
  * Its folder holds `scratch/` with the uploads and the plan, the journal, and `import.json` once it has begun to write.
  */
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { ApiError, fromDiskError } from '../contract/api-error.ts';
 import type { FileImport, FileImportState } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
@@ -73,7 +73,7 @@ export class ImportJob {
     return this.#enqueue(async () => {
       await this.#uploaded.create();
       const { onDisk, size } = this.#uploads.get(path) ?? { onDisk: this.#uploaded.newPath(), size: 0 };
-      const added = await this.#uploaded.append(onDisk, chunks).catch(async (error: unknown) => {
+      const added = await this.#uploaded.append(onDisk, this.#received(chunks)).catch(async (error: unknown) => {
         await this.#fail(error);
         throw error;
       });
@@ -84,7 +84,6 @@ export class ImportJob {
         modifiedMs: modifiedMs ?? this.#uploads.get(path)?.modifiedMs,
       };
       this.#uploads.set(path, upload);
-      this.usedMs = performance.now();
       return upload;
     });
   }
@@ -124,6 +123,8 @@ export class ImportJob {
     const { error: _, ...info } = this.info;
     this.#record = { ...this.#record, info };
     this.#start({ state: 'undoing', done: 0, total: written, failures: [], failed: 0 }, async (signal) => {
+      // This comes first, because it frees room on a full disk.
+      await this.dropScratch();
       await this.#save({});
       await this.#revert(signal);
     });
@@ -185,9 +186,17 @@ export class ImportJob {
     return this.#delete(this.#folder);
   }
 
+  async *#received(chunks: Chunks): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of chunks) {
+      this.#abort.signal.throwIfAborted();
+      this.usedMs = performance.now();
+      yield chunk;
+    }
+  }
+
   async #read(signal: AbortSignal): Promise<void> {
     const { bucket, prefix } = this.info;
-    const given = this.#paths === undefined ? { uploads: [...this.#uploads.values()] } : { paths: this.#paths };
+    const given = this.#paths === undefined ? { uploads: [...this.#uploads.values()] } : { paths: this.#paths, dataDir: dirname(dirname(this.#folder)) };
     this.#hasPlan = false;
     await this.#delete(this.#planFolder);
     const job = { given, folder: this.#planFolder, bucket, prefix };
@@ -208,7 +217,6 @@ export class ImportJob {
   }
 
   async #revert(signal: AbortSignal): Promise<void> {
-    await this.dropScratch();
     await undoImport({
       ...this.#pass(signal),
       onTally: ({ done, failures, failed, kept = 0 }) =>

@@ -117,8 +117,11 @@ export class Imports {
     const isIdle = ({ usedMs }: ImportJob): boolean => performance.now() - usedMs > IDLE_MS;
     for (const [at, job] of resting.filter(({ hasBegun }) => !hasBegun).entries())
       if (at >= KEPT_MAX || isIdle(job)) void this.stop(job);
-    for (const [at, job] of resting.filter(({ hasBegun }) => hasBegun).entries())
-      if (at >= KEPT_MAX || Date.now() - job.startedAt > UNDO_MS) void this.#forget(job);
-      else if (isIdle(job)) void job.dropScratch();
+    // Imports that wrote nothing do not displace the others.
+    const begun = resting.filter(({ hasBegun }) => hasBegun);
+    for (const jobs of [begun.filter(({ info }) => info.written > 0), begun.filter(({ info }) => info.written === 0)])
+      for (const [at, job] of jobs.entries())
+        if (at >= KEPT_MAX || Date.now() - job.startedAt > UNDO_MS) void this.#forget(job);
+        else if (isIdle(job)) void job.dropScratch();
   }
 }

@@ -118,8 +118,9 @@ function recordParts(record: object, title: string): readonly Part[] {
   return parts.slice(0, FIELDS_MAX);
 }
 
-function firstWords(text: string, title: string): string {
-  for (const line of text.slice(frontMatterEnd(text), TEXT_CHARS_MAX).split('\n')) {
+function firstWords(stored: string, title: string): string {
+  const text = stored.slice(0, TEXT_CHARS_MAX).replaceAll(/\r\n?/g, '\n');
+  for (const line of text.slice(frontMatterEnd(text)).split('\n')) {
     const words = oneLine(withoutMarks(line));
     if (/[\p{L}\p{N}]/u.test(words) && plain(words) !== title) return cut(words, LINE_CHARS);
   }

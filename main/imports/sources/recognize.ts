@@ -1,9 +1,10 @@
 /** Recognizes a file by its content, because names and content types are often wrong. */
+import { constants, gunzipSync } from 'node:zlib';
 import { bufferSource, nameOfEntry, zipEntries, type ByteSource } from '../../formats/zip.ts';
 import { openBytes } from './disk-bytes.ts';
 
 /** `other` includes spreadsheets, and office documents that are not Word's. */
-export type Format = 'zip' | 'tar' | 'gzip' | 'docx' | 'enex' | 'other';
+export type Format = 'zip' | 'tar' | 'tgz' | 'docx' | 'enex' | 'other';
 
 export const HEAD_BYTES = 4_096;
 const TAR_MAGIC_AT = 257;
@@ -20,9 +21,22 @@ const PACKAGE_START = /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mime
 export function formatOfHead(head: Buffer): Format {
   const text = head.toString('latin1', 0, HEAD_BYTES);
   if (text.startsWith('PK\x03\x04') || text.startsWith('PK\x05\x06')) return 'zip';
-  if (text.startsWith('\x1f\x8b\x08')) return 'gzip';
-  if (['ustar\0', 'ustar  \0'].some((magic) => text.startsWith(magic, TAR_MAGIC_AT))) return 'tar';
+  if (text.startsWith('\x1f\x8b\x08')) return isTar(gunzippedStart(head)) ? 'tgz' : 'other';
+  if (isTar(text)) return 'tar';
   return /^(?:\xef\xbb\xbf)?\s*(?:<[?!][^>]*>\s*)*<en-export[\s>]/.test(text) ? 'enex' : 'other';
+}
+
+function isTar(start: string): boolean {
+  return ['ustar\0', 'ustar  \0'].some((magic) => start.startsWith(magic, TAR_MAGIC_AT));
+}
+
+function gunzippedStart(head: Buffer): string {
+  try {
+    const bytes = gunzipSync(head.subarray(0, HEAD_BYTES), { finishFlush: constants.Z_SYNC_FLUSH });
+    return bytes.toString('latin1', 0, HEAD_BYTES);
+  } catch {
+    return '';
+  }
 }
 
 export function formatOfBytes(bytes: Uint8Array): Promise<Format> {

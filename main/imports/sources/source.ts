@@ -3,8 +3,8 @@
  *
  *     list ─► open archives, if nothing else was given ─► drop a wrapping folder ─► check names ─► sort
  */
-import { stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { realpath, stat } from 'node:fs/promises';
+import { basename, join, sep } from 'node:path';
 import type { LeftOutFile } from '../../contract/index.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { walk } from '../../disk/walk.ts';
@@ -23,7 +23,8 @@ export interface Upload {
   readonly modifiedMs: number | undefined;
 }
 
-export type Given = { readonly paths: readonly string[] } | { readonly uploads: readonly Upload[] };
+/** The data folder is left out, because it holds this device's key and token. */
+export type Given = { readonly paths: readonly string[]; readonly dataDir: string } | { readonly uploads: readonly Upload[] };
 
 export interface Listing {
   readonly files: readonly FileEntry[];
@@ -45,14 +46,16 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
     );
     return checked((await opened(entries, ports)) ?? entries);
   }
+  const dataDir = await realpath(given.dataDir);
+  const isPrivate = (path: string): boolean => (path + sep).startsWith(dataDir + sep);
   const entries: Entry[] = [];
   for (const path of given.paths)
     try {
-      const found = await stat(path);
-      const name = basename(path);
-      if (found.isDirectory()) {
+      const [found, real, name] = [await stat(path), await realpath(path), basename(path)];
+      if (isPrivate(real)) entries.push({ path: name, leftOut: 'system' });
+      else if (found.isDirectory()) {
         const folder = given.paths.length === 1 ? '' : `${name}/`;
-        for await (const entry of entriesBelow(path)) {
+        for await (const entry of entriesBelow(real, isPrivate)) {
           entries.push({ ...entry, path: folder + entry.path });
           ports.onProgress();
         }
@@ -65,10 +68,11 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
   return checked((await opened(entries, ports)) ?? entries);
 }
 
-async function* entriesBelow(root: string): AsyncGenerator<Entry, void> {
-  for await (const { path, kind, size, modifiedMs } of walk(root, isLitter))
+async function* entriesBelow(root: string, isPrivate: (path: string) => boolean): AsyncGenerator<Entry, void> {
+  const skips = (path: string): boolean => isLitter(path) || isPrivate(join(root, path));
+  for await (const { path, kind, size, modifiedMs } of walk(root, skips))
     if (kind === 'file') yield diskEntry(path, join(root, path), size, modifiedMs);
-    else yield { path, leftOut: kind === 'link' ? 'link' : isLitter(path) ? 'system' : 'unsupported' };
+    else yield { path, leftOut: kind === 'link' ? 'link' : skips(path) ? 'system' : 'unsupported' };
 }
 
 /** Returns `undefined` unless all files are archives, such as the parts of one export, or there is one document. */
@@ -87,9 +91,8 @@ async function opened(entries: readonly Entry[], ports: Ports): Promise<readonly
       return [{ ...entry, path: name.toLowerCase().endsWith(`.${format}`) ? name : `${name}.${format}` }];
     const archive = { name, onDisk, packedBytes: size, onProgress: ports.onProgress };
     if (format === 'tar') contents.push(await listTar(archive));
-    else if (format === 'gzip') {
+    else if (format === 'tgz') {
       const { spooled } = await ports.spool(gunzipped(archive));
-      if ((await formatOfFile(spooled)) !== 'tar') return undefined;
       contents.push(await listTar({ ...archive, onDisk: spooled }));
     } else if (format === 'zip' || ZIP_NAME.test(name)) contents.push(await listZips(archive, ports));
     else if (ARCHIVE_NAME.test(name)) contents.push(await listTar(archive));

@@ -94,7 +94,7 @@ export function fieldsWithLinks(text: string): readonly RecordField[] {
 /** Lists every link of a note with its place, including repeated links and web addresses. */
 export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly links: readonly PlacedLink[] } {
   // These replacements keep the offsets.
-  const text = withShortLines(source.replaceAll('\r\n', ' \n'));
+  const text = withShortLines(source.replaceAll('\r\n', ' \n').replaceAll('\r', '\n'));
   const start = text.startsWith('\uFEFF') ? 1 : 0;
   const end = start + frontMatterEnd(text.slice(start));
   const front = text.slice(start, end);

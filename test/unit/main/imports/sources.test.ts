@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { symlinkSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
@@ -10,10 +10,10 @@ import { listSource } from '../../../../main/imports/sources/source.ts';
 import { tarOf, zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
 
-async function read(t: TestContext, paths: readonly string[]) {
+async function read(t: TestContext, paths: readonly string[], dataDir = folderWith(t)) {
   const scratch = new Scratch(folderWith(t));
   const ports = { spool: (chunks: AsyncIterable<Uint8Array>) => scratch.spool(chunks), onProgress: () => undefined };
-  const listing = await listSource({ paths }, ports);
+  const listing = await listSource({ paths, dataDir }, ports);
   const files: Record<string, string> = {};
   for (const file of listing.files) files[file.path] = await text(file.chunks());
   return { files, leftOut: listing.leftOut.map(({ name, reason }) => `${reason} ${name}`).sort() };
@@ -25,10 +25,13 @@ const readFile = (t: TestContext, bytes: Buffer, name = 'a.zip') =>
 test('IM-2 the paths below a folder are its files, without litter and links', async (t) => {
   const files = { 'a/b.md': 'b', 'Cafe\u0301.md': 'c', 'x.zip': 'kept', '.DS_Store': '', '.obsidian/app.json': '{}' };
   const folder = folderWith(t, files);
+  const dataDir = join(folder, 'data');
+  mkdirSync(dataDir);
+  writeFileSync(join(dataDir, 'identity.key'), 'secret');
   symlinkSync(join(folder, 'a'), join(folder, 'link'));
-  assert.deepEqual(await read(t, [folder]), {
+  assert.deepEqual(await read(t, [folder], dataDir), {
     files: { 'Café.md': 'c', 'a/b.md': 'b', 'x.zip': 'kept' },
-    leftOut: ['link link', 'system .DS_Store', 'system .obsidian'],
+    leftOut: ['link link', 'system .DS_Store', 'system .obsidian', 'system data'],
   });
   assert.deepEqual(Object.keys((await read(t, [join(folder, 'a'), join(folder, 'x.zip')])).files), ['a/b.md', 'x.zip']);
   await assert.rejects(read(t, [join(folder, 'absent')]), { code: 'BAD_REQUEST', message: /absent cannot be read/ });
@@ -99,7 +102,7 @@ test('IM-6 a damaged, encrypted or exploding archive is refused with its cause',
     [zipOf(['a', 'b', 'c'].map((name) => ({ name, declaredSize: 2 ** 25 }))), /more than 200 times/],
     [inner(zipOf(['a', 'b', 'c'].map((name) => ({ name, declaredSize: 2 ** 25 })))), /more than 200 times/],
     [inner(inner(zipOf([note]))), /archives within archives/],
-    [gzipSync(zeros.content), /more than 200 times/],
+    [gzipSync(Buffer.concat([await tarOf({}), zeros.content])), /more than 200 times/],
     [(await tarOf({ 'a.md': note.content })).subarray(0, 700), /ends too early/],
   ];
   for (const [bytes, message] of cases) await assert.rejects(readFile(t, bytes), { message });
@@ -110,6 +113,7 @@ test('IM-7 a spreadsheet or a backup is never taken for an archive', async () =>
   const cases = [
     [zip('[Content_Types].xml', 'xl/workbook.xml'), 'other'],
     [zip('[Content_Types].xml', 'xl/workbook.xml').subarray(0, 80), 'other'],
+    [gzipSync('name,count\n'), 'other'],
     [zip('mimetype', 'content.xml'), 'other'],
     [Buffer.from('name,note\nsaw,<en-export>\n'), 'other'],
     [Buffer.from('{"bucket":"b"}\n'), 'other'],
