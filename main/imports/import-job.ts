@@ -196,7 +196,10 @@ export class ImportJob {
 
   async #read(signal: AbortSignal): Promise<void> {
     const { bucket, prefix } = this.info;
-    const given = this.#paths === undefined ? { uploads: [...this.#uploads.values()] } : { paths: this.#paths, dataDir: dirname(dirname(this.#folder)) };
+    const given =
+      this.#paths === undefined
+        ? { uploads: [...this.#uploads.values()] }
+        : { paths: this.#paths, dataDir: dirname(dirname(this.#folder)) };
     this.#hasPlan = false;
     await this.#delete(this.#planFolder);
     const job = { given, folder: this.#planFolder, bucket, prefix };

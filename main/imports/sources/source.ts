@@ -24,7 +24,9 @@ export interface Upload {
 }
 
 /** The data folder is left out, because it holds this device's key and token. */
-export type Given = { readonly paths: readonly string[]; readonly dataDir: string } | { readonly uploads: readonly Upload[] };
+export type Given =
+  | { readonly paths: readonly string[]; readonly dataDir: string }
+  | { readonly uploads: readonly Upload[] };
 
 export interface Listing {
   readonly files: readonly FileEntry[];

@@ -210,7 +210,12 @@ test('IM-16 reading that exceeds its memory ends with that cause', async (t) => 
   const source = folderWith(t, {
     'a.zip': zipOf(Array.from({ length: 60_000 }, (_, n) => ({ name: `${n}`, method: 0 }))),
   });
-  const job = { given: { paths: [join(source, 'a.zip')], dataDir: folderWith(t) }, folder: folderWith(t), bucket: 'b', prefix: '' };
+  const job = {
+    given: { paths: [join(source, 'a.zip')], dataDir: folderWith(t) },
+    folder: folderWith(t),
+    bucket: 'b',
+    prefix: '',
+  };
   const options = { signal: new AbortController().signal, onSteps: () => undefined };
   await assert.rejects(readInWorker(job, { ...options, heapMibMax: 32 }), { message: /more than 32 MiB of memory/ });
 });
