@@ -48,8 +48,13 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
       }
     }),
   );
-  await space.ledger.commit({ set: kept });
-  await perform(space, plans);
+  try {
+    await space.ledger.commit({ set: kept });
+    await perform(space, plans);
+  } catch (error) {
+    for (const key of keys) space.changed.add(key);
+    throw error;
+  }
   for (const key of plans.keys()) if (!space.changed.has(key)) space.unfetched.delete(key);
 }
 

@@ -50,6 +50,7 @@ export function newEntry(path: string, key: string): Entry {
 
 export async function push(space: Workspace, saves: readonly Save[]): Promise<void> {
   const { bucket, team, ledger, unstored, changed } = space;
+  for (const { entry } of saves) changed.add(entry.key);
   const [writes, changes]: [Write[], Change[]] = [[], []];
   await Promise.all(
     saves.map(async ({ entry, stat }) => {
@@ -82,7 +83,6 @@ export async function push(space: Workspace, saves: readonly Save[]): Promise<vo
     }),
   );
   await ledger.commit(...written);
-  for (const { entry } of saves) changed.add(entry.key);
 }
 
 /** Finds out whether the journalled writes happened, so that the next save of a file replaces its last one. */

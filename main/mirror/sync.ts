@@ -155,7 +155,10 @@ export class Sync {
     const { isSettling } = this;
     await this.#watchAsides();
     this.#isSettling = isSettling;
-    for (const path of unstored.all.keys()) if (!tree.found.has(path) && !ledger.at(path)) unstored.delete(path);
+    for (const path of unstored.all.keys()) {
+      const entry = ledger.at(path);
+      if (entry === undefined ? !tree.found.has(path) : this.#isInStep(entry)) unstored.delete(path);
+    }
     return Math.min(this.#dueMs, unstored.nextRetryMs(beganMs), unfetched.nextRetryMs(beganMs));
   }
 
@@ -334,9 +337,7 @@ export class Sync {
     const { ledger, changed, unfetched, signal } = space;
     const rows = this.#listing?.rows ?? new Map<string, never>();
     const isDue = (key: string): boolean =>
-      !this.#busy.has(key) &&
-      !unfetched.isWaiting(key) &&
-      ledger.of(key).every((entry) => this.#isStored(entry) && entry.movesTo === undefined);
+      !this.#busy.has(key) && !unfetched.isWaiting(key) && ledger.of(key).every((entry) => this.#isInStep(entry));
     this.#names = undefined;
     const pulling = { rows, busy: this.#busy, names: () => this.#currentNames() };
     const keys = [...changed];
@@ -403,6 +404,10 @@ export class Sync {
 
   #isStored({ path, stamp, pending }: Entry): boolean {
     return pending === undefined && this.#space.tree.found.get(path)?.stamp === stamp;
+  }
+
+  #isInStep(entry: Entry): boolean {
+    return this.#isStored(entry) && entry.movesTo === undefined;
   }
 
   /** If the time has not passed yet, a pass becomes due when it has. */

@@ -13,6 +13,8 @@ import type { Inode } from '../unit/main/mirror/memory-disk.ts';
 import { Crash, Mirrored } from '../unit/main/mirror/mirrored.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['MIRROR_SEEDS'] ?? '1-25').split('-').map(Number);
+/** Each of these seeds once found a bug. */
+const REGRESSIONS = [87, 109, 276];
 const PATHS = ['a.md', 'b.md', 'B.md', 'd/c.md', 'd/e.md'];
 /** The operations around which a crash or a save is most dangerous. */
 const CRITICAL = new Set(['rename', 'place', 'commit', 'write', 'after write', 'syncFolder', 'move', 'after move']);
@@ -151,7 +153,7 @@ async function runSeed(seed: number): Promise<void> {
 }
 
 test(`MI-1 seeds ${FIRST} to ${LAST} lose no saved content, and come to rest with both sides equal`, async () => {
-  for (let seed = FIRST; seed <= LAST; seed += 1)
+  for (const seed of [...Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index), ...REGRESSIONS])
     await runSeed(seed).catch((error: unknown) => {
       throw new Error(`seed ${seed}`, { cause: error });
     });

@@ -177,7 +177,9 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
   assert.ok(overlays.length > 4);
   // Labels need records, so the table and the editor offer them.
   assert.ok(offered().includes('label'));
-  for (const overlay of overlays.filter((one) => one !== 'palette' && one !== 'labels'))
+  // The open folder's menu offers its mirror.
+  assert.ok(offered().includes('open-mirror'));
+  for (const overlay of overlays.filter((one) => !['palette', 'labels', 'mirror'].includes(one)))
     assert.match(all, new RegExp(overlay === 'new-key' ? '^new notes' : `^show ${overlay}`, 'm'), overlay);
   for (const { kind } of TEMPLATES) assert.match(all, new RegExp(`^new notes ${kind}`, 'm'));
   assert.match(all, /^back notes$/m);
