@@ -1,5 +1,6 @@
 /** Calls that export into a directory. They name paths on this device, so phones get none of them. */
 import * as v from 'valibot';
+import type { FolderExport } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { bucket, flag, hexId, noParams, optional, text } from '../formats/schemas.ts';
 import type { FolderExports } from './folder-exports.ts';
@@ -17,6 +18,10 @@ const subfolder = v.pipe(
 );
 const byId = v.strictObject({ id: hexId(32) });
 
+function withoutPhrase({ error, ...run }: FolderExport): object {
+  return { ...run, ...(error && { error: { ...error, phrase: undefined } }) };
+}
+
 export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   startFolderExport: {
     params: v.strictObject({
@@ -30,17 +35,17 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   },
   folderExports: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/exports', summary: 'List the exports into directories' },
+    http: { method: 'GET', path: '/v1/exports', summary: 'List the exports into directories', body: ({ exports }) => ({ exports: exports.map(withoutPhrase) }) },
     handle: (host) => ({ exports: host.folderExports.list() }),
   },
   awaitFolderExport: {
     params: byId,
-    http: { method: 'GET', path: '/v1/exports/:id', summary: 'Wait briefly for an export', errors: ['NOT_FOUND'] },
+    http: { method: 'GET', path: '/v1/exports/:id', summary: 'Wait briefly for an export', errors: ['NOT_FOUND'], body: withoutPhrase },
     handle: (host, { id }) => host.folderExports.progress(id),
   },
   stopFolderExport: {
     params: byId,
-    http: { method: 'POST', path: '/v1/exports/:id/stop', summary: 'Stop an export', errors: ['NOT_FOUND'] },
+    http: { method: 'POST', path: '/v1/exports/:id/stop', summary: 'Stop an export', errors: ['NOT_FOUND'], body: withoutPhrase },
     handle: (host, { id }) => host.folderExports.stop(id),
   },
 });

@@ -46,7 +46,7 @@ export class FolderExports {
     const { bucket } = selection;
     const facts = { id: randomBytes(16).toString('hex'), ...(bucket !== undefined && { bucket }), dir: directory.path };
     let outcome: Pick<FolderExport, 'state' | 'error'> = { state: 'running' };
-    const ended = directory.write(exported.files()).then(
+    const ended = directory.write(exported.files('directory')).then(
       () => void (outcome = { state: 'done' }),
       (error: unknown) => void (outcome = stopping.signal.aborted ? { state: 'stopped' } : this.#failure(error)),
     );

@@ -8,14 +8,23 @@ import * as valid from '../columns/validation.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { isFileType } from '../formats/manifest.ts';
 import { typeOfName } from '../formats/name-type.ts';
-import { bucket, contentType, integer, key, optional } from '../formats/schemas.ts';
+import { bucket, contentType, integer, key, list, optional } from '../formats/schemas.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
+import { parseRecordId } from '../shared/record-id.ts';
 import { t } from '../shared/messages/exports.ts';
 
 export const MANIFEST_NAME = '.ringleaf-export.json';
 export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
 const VERSION = 1;
+/** A key has several ids only if devices issued them while apart. */
+const IDS_MAX = 1_000;
 const CAUSE_CHARS_MAX = 200;
+
+/** Notion and Joplin name their pages so. */
+const NAMED_BY_ID = /[\da-f]{32}(?:_all)?\.(?:md|csv|html)$/i;
+const CONVERTED = /\.(?:docx|enex|json|xml|zip)$/i;
+/** With such a file, a zip counts as an office document. */
+const PACKAGE_PART = /^(?:\[content_types\]\.xml|_rels\/\.rels|xl\/workbook\.xml|mimetype|index\/document\.iwa)$/i;
 
 export function isOwnBucket(name: string): boolean {
   return name.startsWith('.ringleaf-');
@@ -35,6 +44,8 @@ const fileSchema = v.object({
   ),
   /** A `copy` is another sibling of `key`. A `derived` file shows other files, or the checklist `key`. */
   role: optional(v.picklist(['copy', 'derived'])),
+  /** The key's permanent ids. */
+  ids: optional(list(v.pipe(v.string(), v.check((id) => parseRecordId(id) === id, 'not an id')), IDS_MAX)),
   /** The SHA-256 of a derived file or of a note that may have links. It shows whether the file was edited. */
   hash: optional(v.string()),
   /** The rewritten links in order: the offset in UTF-16 code units, the text in the file, and the text in the value. */
@@ -66,6 +77,15 @@ export type ExportManifest = v.InferOutput<typeof manifestSchema>;
 /** The content type that an import gives to a file that the manifest does not list. */
 export function impliedType(path: string): string {
   return typeOfName(path, undefined) ?? DEFAULT_CONTENT_TYPE;
+}
+
+/** Whether an import without a manifest might unpack or convert these files, or take them for another app's export. */
+export function mayBeMistaken(paths: readonly string[], isZip: boolean): boolean {
+  const has = (pattern: RegExp): boolean => paths.some((path) => pattern.test(path));
+  const top = /^[^/]+\//.exec(paths[0] ?? '')?.[0];
+  // An import drops the folder that wraps all files of an archive.
+  if (isZip && top !== undefined && paths.every((path) => path.startsWith(top))) return true;
+  return has(NAMED_BY_ID) || (isZip && has(PACKAGE_PART)) || (has(CONVERTED) && !has(/\.md$/i));
 }
 
 export function hashOf(bytes: Uint8Array): string {

@@ -13,9 +13,10 @@ import { groupsOf } from '../engine/groups.ts';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
 import { itemsIn, type ChecklistItem } from '../records/summaries.ts';
 import { essenceOf, languageOf } from '../shared/content-type.ts';
+import { idOf } from '../shared/links/resolve.ts';
 import { inChunks } from '../sheets/chunks.ts';
 import { Layout, nameOfBucket, type PlacedBucket, type PlacedKey } from './layout.ts';
-import { hashOf, impliedType, MANIFEST_NAME, manifestLines, type ManifestFile } from './manifest.ts';
+import { hashOf, impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
 import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
 
@@ -44,6 +45,8 @@ export class PlainExport {
   readonly #signal: AbortSignal;
   readonly #counts = { keys: 0, total: 0, files: 0, bytes: 0, inConflict: 0, relinked: 0 };
   readonly #listed: ManifestFile[] = [];
+  /** Permanent ids by `idOf` their key. */
+  readonly #ids = new Map<string, string[]>();
   readonly #missing: string[] = [];
   readonly #giveWay = createYielder();
   #needsManifest: boolean;
@@ -60,8 +63,11 @@ export class PlainExport {
   }
 
   /** @throws ApiError if something cannot be read, or the signal's reason. */
-  async *files(): Files {
-    for await (const { content, ...file } of this.#all(await this.#layout())) {
+  async *files(target: 'directory' | 'zip'): Files {
+    const layout = await this.#layout();
+    const paths = layout.buckets.flatMap(({ keys }) => keys.map(({ path }) => path));
+    this.#needsManifest ||= mayBeMistaken(paths, target === 'zip');
+    for await (const { content, ...file } of this.#all(layout)) {
       await this.#giveWay();
       this.#signal.throwIfAborted();
       this.#counts.files += 1;
@@ -90,6 +96,10 @@ export class PlainExport {
       listed.set(bucket, keys);
     }
     for (const keys of listed.values()) this.#counts.total += keys.length;
+    for await (const { id, name } of this.#source.ids()) {
+      this.#signal.throwIfAborted();
+      if (listed.has(name.bucket)) this.#ids.set(idOf(name), [...(this.#ids.get(idOf(name)) ?? []), id]);
+    }
     return Layout.of(listed, this.#bucket === undefined);
   }
 
@@ -164,6 +174,7 @@ export class PlainExport {
   /** The newest sibling gets the key's path, and the others become copies beside it. */
   async *#versions(layout: Layout, { bucket, root }: PlacedBucket, placed: PlacedKey, all: readonly Version[]): Files {
     const { key } = placed;
+    const ids = this.#ids.get(idOf({ bucket, key }));
     let isExported = false;
     for (const [at, version] of all.entries()) {
       const { contentType, writtenAt } = version;
@@ -177,7 +188,7 @@ export class PlainExport {
       const facts = {
         ...(root + key !== path && { key }),
         ...(contentType !== impliedType(path) && { type: contentType }),
-        ...(at > 0 && { role: 'copy' as const }),
+        ...(at > 0 ? { role: 'copy' as const } : ids && { ids }),
         ...(relinked !== undefined && relinked.links.length > 0 && { links: relinked.links }),
       };
       const hasFacts = Object.keys(facts).length > 0;

@@ -14,6 +14,7 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import type { Files } from '../files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../formats/manifest.ts';
+import { everyId } from '../ids/ids.ts';
 import { withCounts } from '../moves/reads.ts';
 import { hasCode } from '../shared/reads.ts';
 import { isOwnBucket } from './manifest.ts';
@@ -41,6 +42,8 @@ export interface ExportSource {
   /** The live siblings, newest first. `undefined` if they are on offline devices. */
   versions(name: KeyName): Promise<readonly Version[] | undefined>;
   schema(bucket: string): Promise<TableSchema>;
+  /** The permanent ids, which link columns and labels hold. */
+  ids(): AsyncIterable<{ readonly id: string; readonly name: KeyName }>;
   /** These records as CSV, or the reason why there is none. */
   table(bucket: string, keys: readonly string[]): Promise<AsyncIterable<Uint8Array> | 'offline' | 'too-large'>;
 }
@@ -120,6 +123,10 @@ export class TeamSource implements ExportSource {
 
   schema(bucket: string): Promise<TableSchema> {
     return readSchema(this.#team.engine, bucket);
+  }
+
+  ids(): ReturnType<ExportSource['ids']> {
+    return everyId(this.#team.engine);
   }
 
   async table(bucket: string, only: readonly string[]): ReturnType<ExportSource['table']> {

@@ -18,7 +18,7 @@ export class ZipTransfer implements Export {
   constructor(team: Team, selection: Selection) {
     this.#opened = import('./index.ts').then(({ plainExport, zipOf }) => {
       const exported = plainExport(team, selection, this.#stopping.signal);
-      return { exported, zip: zipOf(exported.files()) };
+      return { exported, zip: zipOf(exported.files('zip')) };
     });
     // The first call of `next()` throws the error.
     this.#opened.catch(() => undefined);

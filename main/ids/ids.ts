@@ -10,7 +10,7 @@ import { isSameKey } from '../shared/same-key.ts';
 import { locate, sightingOf } from './locate.ts';
 import { type IdEngine, Registry } from './registry.ts';
 import { inBatches } from '../engine/batches.ts';
-import { UNSIZED_KEYS } from '../engine/groups.ts';
+import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../engine/groups.ts';
 
 const UNKNOWN: FoundRecord = { state: 'unknown' };
 
@@ -37,6 +37,17 @@ export class Ids {
     return id;
   }
 
+  /** Gives the key an id that it had in another team. An id that this team knows stays with its record. */
+  async adopt(id: string, name: KeyName): Promise<void> {
+    const registry = this.#registry;
+    if (registry.exists && (await registry.read(id)) !== undefined) return;
+    const read = await registry.ports.keys.read(name);
+    const live = read.siblings.find(isLive);
+    if (live === undefined) return;
+    await registry.create();
+    await registry.write(id, sightingOf(name, read, live));
+  }
+
   /** Returns the id's key. `null` if the record is deleted, or the text is no known id. */
   async resolve(id: string): Promise<KeyName | null> {
     const record = await find(this.#registry, id);
@@ -56,6 +67,16 @@ export function recordIds(
 export function resolveIds(engine: IdEngine, texts: readonly string[]): Promise<readonly (KeyName | null)[]> {
   const ids = new Ids(engine);
   return mapLimit(texts, UNSIZED_KEYS, (id) => ids.resolve(id));
+}
+
+/** Yields every id whose record exists, with the record's key. */
+export async function* everyId(engine: IdEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
+  const all: string[] = [];
+  for await (const id of new Registry(engine).all()) all.push(id);
+  for (const group of groupsOf(all, () => UNSIZED_BYTES)) {
+    const names = await resolveIds(engine, group);
+    for (const [at, name] of names.entries()) if (name !== null) yield { id: group[at] ?? '', name };
+  }
 }
 
 export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {

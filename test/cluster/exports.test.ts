@@ -13,7 +13,6 @@ import { answered, writeToAll } from './team-steps.ts';
 
 const MANIFEST = '.ringleaf-export.json';
 const FILM = randomBytes(5_000_000);
-const FILMS = ['a', 'b', 'c', 'd', 'e'].map((name) => `${name}.mp4`);
 const COLUMNS = [{ field: 'price', label: 'Price', kind: 'money', currency: 'EUR' }];
 
 let dir: string;
@@ -23,12 +22,10 @@ let others: RunningMember[] = [];
 before(async () => {
   dir = await temporaryDir();
   [first, ...others] = (await startTeam(dir, 4)) as [RunningMember, ...RunningMember[]];
-  const put = (name: string, type: string, body: string | Buffer) =>
-    writeToAll(others[0]!, `/v1/buckets/${name}`, { headers: { 'content-type': type }, body });
   await put('notes/keys/Home', 'text/markdown', 'See [[/stock/Saw]].');
   for (const text of ['older', 'newer']) await put('notes/keys/Plan.md', 'text/markdown', text);
   await put('stock/keys/Saw', 'application/json', '{"price":12.5}');
-  for (const name of FILMS) await put(`films/keys/${name}`, 'video/mp4', FILM);
+  await put('films/keys/a.mp4', 'video/mp4', FILM);
   const columns = { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ columns: COLUMNS }) };
   await answered(() => first.ask('PUT', '/v1/buckets/stock/columns', columns));
 }, TIMEOUT);
@@ -36,6 +33,11 @@ after(async () => {
   await Promise.all([first, ...others].map((member) => member.kill()));
   await removeDir(dir);
 });
+
+/** Writes through another member, because the one that adds a file keeps all its parts. */
+function put(name: string, type: string, body: string | Buffer): Promise<unknown> {
+  return writeToAll(others[0]!, `/v1/buckets/${name}`, { headers: { 'content-type': type }, body });
+}
 
 function ringleaf(...words: readonly string[]) {
   return spawnSync(process.execPath, [LAUNCHER, ...words, '--data-dir', first.dataDir], { encoding: 'utf8' });
@@ -54,8 +56,7 @@ test('EX-13 EX-4 the team goes out as the same files into a directory and a zip'
   assert.equal(status, 0, stderr);
   const files = filesIn(out);
   const notes = ['Home.md', 'Plan (conflict).md', 'Plan.md'].map((name) => `notes/${name}`);
-  const films = FILMS.map((name) => `films/${name}`);
-  assert.deepEqual(Object.keys(files), [MANIFEST, ...films, ...notes, 'stock/Saw.json', 'stock/stock.csv']);
+  assert.deepEqual(Object.keys(files), [MANIFEST, 'films/a.mp4', ...notes, 'stock/Saw.json', 'stock/stock.csv']);
   assert.ok(files['films/a.mp4']?.equals(FILM));
   assert.equal(String(files['notes/Home.md']), 'See [[Saw.json]].');
   assert.equal(String(files['notes/Plan.md']), 'newer');
@@ -80,6 +81,7 @@ test('EX-9 a stopped export leaves no files', TIMEOUT, async () => {
 });
 
 test('EX-6 without the other devices an export fails, or says what it lacks', TIMEOUT, async () => {
+  for (const name of ['b', 'c', 'd', 'e', 'f']) await put(`films/keys/${name}.mp4`, 'video/mp4', FILM);
   await Promise.all(others.map((member) => member.kill()));
   await soon(async () => {
     const members: { liveness: string }[] = (await first.ask('GET', '/v1/members')).json();
@@ -93,9 +95,9 @@ test('EX-6 without the other devices an export fails, or says what it lacks', TI
 
   const { status, stderr } = ringleaf('export', '--format', 'zip', '--file', `${out}.zip`, '--reachable');
   assert.equal(status, 0, stderr);
-  assert.match(stderr, /may be old[^]*files are not in the export/);
   const zipped = unzipSync(readFileSync(`${out}.zip`));
   const gaps = Buffer.from(zipped['Not exported.txt'] ?? []).toString();
   assert.match(gaps, /^Some devices were offline[^]*films\/\w\.mp4: it is on devices/);
+  assert.match(stderr, /may be old[^]*files are not in the export/);
   for (const [path, bytes] of Object.entries(zipped)) if (path.endsWith('.mp4')) assert.ok(FILM.equals(bytes));
 });

@@ -25,7 +25,7 @@ export default {
     exportInto: 'Neuen Ordner anlegen in',
     exportNeedsFolder: 'Geben Sie an, wohin der neue Ordner soll.',
     plainHint:
-      'Notizen werden Markdown-Dateien mit funktionierenden Links, Tabellen gibt es auch als CSV. Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
+      'Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
     exportShare: 'Bisher { $done } von { $total }, { $size }',
     exportGoesOn: 'Der Export läuft weiter, wenn Sie dies schließen.',
     exportFiles: `{ $count ->

@@ -23,7 +23,7 @@ export const t = translator('transfer', {
   exportInto: 'Make the new folder in',
   exportNeedsFolder: 'Say where the new folder should go.',
   plainHint:
-    'Notes become Markdown files with working links, and tables also come as CSV. Earlier versions are not in it. Whoever has the files can read them.',
+    'Earlier versions are not in it. Whoever has the files can read them.',
   exportShare: '{ $done } of { $total }, { $size } so far',
   exportGoesOn: 'The export goes on if you close this.',
   exportFiles: `{ $count ->

@@ -14,7 +14,7 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
   const closed = new AbortController();
   response.once('close', () => closed.abort());
   const exported = plainExport({ engine: dispatch.engine(), files: dispatch.files() }, selection, closed.signal);
-  const zip = zipOf(exported.files());
+  const zip = zipOf(exported.files('zip'));
   try {
     // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
     let next = await zip.next();

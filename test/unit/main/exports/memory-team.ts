@@ -44,10 +44,11 @@ export async function exported(
           })),
       ),
     schema: (name) => Promise.resolve(new Map(Object.entries(schemas)).get(name) ?? { columns: [], views: [] }),
+    ids: () => Readable.from([]),
     table: (_, keys) => Promise.resolve(Readable.from([Buffer.from(keys.join('\n'))])),
   };
   const tree: Tree = new Map();
-  for await (const { path, content } of new PlainExport(source, bucket, new AbortController().signal).files()) {
+  for await (const { path, content } of new PlainExport(source, bucket, new AbortController().signal).files('zip')) {
     assert.ok(!tree.has(path), path);
     tree.set(path, content instanceof Uint8Array ? Buffer.from(content) : await buffer(content));
   }

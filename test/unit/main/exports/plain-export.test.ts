@@ -65,6 +65,20 @@ test('EX-6 a file on offline devices is listed in the export', async () => {
   assert.deepEqual((await imported(tree, 'shed')).values, [value('a.md', '')]);
 });
 
+test('EX-10 files that an import would unpack or convert get a manifest', async () => {
+  const word = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
+  for (const only of [
+    value('Letter.docx', '', word),
+    value('old.zip', '', 'application/zip'),
+    value('Projects/Plan.md', ''),
+    value(`Plan ${'a'.repeat(32)}.md`, '# Plan'),
+  ]) {
+    const tree = await exported([only], 'shed');
+    assert.ok(tree.has(MANIFEST), only.key);
+    assert.deepEqual((await imported(tree, 'shed')).values, [only]);
+  }
+});
+
 test('EX-11 an import takes the files as they are now: edited, added or removed', async () => {
   const tree = await exported(
     [value('Home', '[[/stock/Saw]]'), value('Why?', ''), value('Gone', ''), value('stock:Saw', '{}', JSON_TYPE)],
