@@ -109,6 +109,7 @@ export class PlanWriter {
       contentType,
       ...kept,
       ...(isSibling && { isSibling }),
+      ...(item.ids && { ids: item.ids }),
     });
   }
 

@@ -25,6 +25,7 @@ export interface ValueStep extends KeyName {
   readonly size: number;
   /** See `ValueItem.isSibling`. */
   readonly isSibling?: true;
+  readonly ids?: readonly string[];
   readonly content: { readonly offset: number } | { readonly path: string; readonly stamp: string };
 }
 

@@ -45,6 +45,8 @@ export interface ValueItem {
   readonly content: string | Uint8Array | SourceFile | Spooled;
   /** A further version of the key of an earlier item. It is written beside that one, unless the key has it already. */
   readonly isSibling?: true;
+  /** Permanent ids that the key had in another team. */
+  readonly ids?: readonly string[];
 }
 
 /** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */

@@ -13,6 +13,7 @@ import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
 import { NewKeys } from '../engine/new-keys.ts';
 import type { BulkAccess } from '../engine/offline-fallback.ts';
 import type { EncodedManifest } from '../files/uploads.ts';
+import { Ids } from '../ids/ids.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import { t } from '../shared/messages/imports.ts';
 import { dotsOf, hashOfVersion, type JournalEntry, type WriteEntry } from './journal.ts';
@@ -124,7 +125,25 @@ class Run {
       await journal.append([{ kind: 'progress', tally: this.#tally }, ...fresh]);
       for (const { bucket } of entries) await this.#begin(bucket);
     }
-    return Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    const results = await Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    return this.#options.dryRun ? results : this.#withIds(steps, results);
+  }
+
+  /** Registers the permanent ids of the keys that did not fail, so that link columns find them. */
+  #withIds(steps: readonly ValueStep[], results: readonly Result[]): Promise<readonly Result[]> {
+    const registry = new Ids(this.#options.team.engine);
+    return Promise.all(
+      results.map(async (result, at): Promise<Result> => {
+        const step = steps[at];
+        if (step?.ids === undefined || typeof result === 'object') return result;
+        try {
+          for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key });
+          return result;
+        } catch (error) {
+          return { key: step.key, error };
+        }
+      }),
+    );
   }
 
   async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {

@@ -74,6 +74,7 @@ export const ringleafReader: Reader = {
         contentType,
         content,
         ...(isSibling && { isSibling }),
+        ...(listed?.ids && { ids: listed.ids }),
       };
     }
   },
