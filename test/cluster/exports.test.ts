@@ -8,8 +8,8 @@ import { after, before, test } from 'node:test';
 import { unzipSync } from 'fflate';
 import { TIMEOUT } from '../patience.ts';
 import type { RunningMember } from './member-harness.ts';
-import { LAUNCHER, removeDir, soon, startTeam, temporaryDir } from './member-harness.ts';
-import { answered, writeToAll } from './team-steps.ts';
+import { LAUNCHER, removeDir, soon, startMember, startTeam, temporaryDir } from './member-harness.ts';
+import { answered } from './team-steps.ts';
 
 const MANIFEST = '.ringleaf-export.json';
 const FILM = randomBytes(5_000_000);
@@ -36,7 +36,7 @@ after(async () => {
 
 /** Writes through another member, because the one that adds a file keeps all its parts. */
 function put(name: string, type: string, body: string | Buffer): Promise<unknown> {
-  return writeToAll(others[0]!, `/v1/buckets/${name}`, { headers: { 'content-type': type }, body });
+  return answered(() => others[0]!.ask('PUT', `/v1/buckets/${name}`, { headers: { 'content-type': type }, body }));
 }
 
 function ringleaf(...words: readonly string[]) {
@@ -70,6 +70,28 @@ test('EX-13 EX-4 the team goes out as the same files into a directory and a zip'
   const { headers } = await first.ask('GET', '/v1/buckets/notes/export?format=zip');
   assert.equal(headers['content-type'], 'application/zip');
   assert.equal((await first.ask('GET', '/v1/buckets/.ringleaf-columns/export?format=zip')).status, 400);
+});
+
+test('EX-10 the zip writes nothing in its own team, and restores a new one', TIMEOUT, async () => {
+  const json = { 'content-type': 'application/json' };
+  const issue = { headers: json, body: '{"keys":["Saw"]}' };
+  const { ids } = (await first.ask('POST', '/v1/buckets/stock/ids', issue)).json();
+  const zip = join(dir, 'again.zip');
+  assert.equal(ringleaf('export', '--format', 'zip', '--file', zip).status, 0);
+  const request = { headers: { 'content-type': 'application/zip' }, body: readFileSync(zip) };
+  const { written, unchanged } = (await first.ask('POST', '/v1/buckets/other/import', request)).json();
+  assert.deepEqual([written, unchanged], [0, 5]);
+
+  const fresh = await startMember(join(dir, 'fresh'), 'fresh', ['--create-team', 'New', '--partitions', '8']);
+  try {
+    assert.equal((await fresh.ask('POST', '/v1/buckets/other/import', request)).json().written, 5);
+    assert.equal((await fresh.ask('GET', '/v1/buckets/notes/keys/Home')).text, 'See [[/stock/Saw]].');
+    assert.equal((await fresh.ask('GET', '/v1/buckets/notes/keys/Plan.md')).json().siblings.length, 2);
+    assert.deepEqual((await fresh.ask('GET', '/v1/buckets/stock/columns')).json(), { columns: COLUMNS });
+    assert.equal((await fresh.ask('GET', `/v1/ids/${ids[0]}`)).json().key, 'Saw');
+  } finally {
+    await fresh.kill();
+  }
 });
 
 test('EX-9 a stopped export leaves no files', TIMEOUT, async () => {

@@ -8,15 +8,16 @@ import { callRoutes } from './calls.ts';
 import { keyRoutes } from './keys.ts';
 import { memberRoutes, type MemberBackend } from './member.ts';
 import { sheetRoutes } from './sheets.ts';
-import { transferRoutes } from './transfer.ts';
+import { transferLimit, transferRoutes } from './transfer.ts';
 
 export function allRoutes(dispatch: Dispatch, backend: MemberBackend, watchers: Watchers): readonly Route[] {
+  const inTurn = transferLimit();
   const routes: readonly Route[] = [
     ...keyRoutes(dispatch),
     batchRoute(dispatch),
     ...callRoutes(dispatch),
-    ...transferRoutes(dispatch, watchers),
-    ...sheetRoutes(dispatch),
+    ...transferRoutes(dispatch, watchers, inTurn),
+    ...sheetRoutes(dispatch, inTurn),
     linkRoute(dispatch),
     ...memberRoutes(backend, () => routes),
   ];

@@ -8,6 +8,7 @@ import { toBucket, toPrefix } from '../../../formats/names.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
+import type { TransferLimit } from './transfer.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
 /** Loaded on first use to keep startup fast. */
@@ -30,7 +31,7 @@ const SPREADSHEET: Content = {
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
 };
 
-export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
+export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly Route[] {
   return [
     {
       method: 'POST',
@@ -118,7 +119,7 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
         const { query, response } = exchange;
         const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
         if (format === 'zip')
-          return sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: reachable === true });
+          return inTurn(() => sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: reachable === true }));
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, away } = await exportTable(dispatch.engine(), toBucket(bucket));

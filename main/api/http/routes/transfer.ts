@@ -23,9 +23,12 @@ const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
-export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly Route[] {
+/** Runs a transfer. @throws ApiError `OVERLOADED`. */
+export type TransferLimit = (transfer: () => Promise<void>) => Promise<void>;
+
+export function transferLimit(): TransferLimit {
   let underWay = 0;
-  const inTurn = async (transfer: () => Promise<void>): Promise<void> => {
+  return async (transfer) => {
     if (underWay >= TRANSFERS_MAX) throw new ApiError('OVERLOADED', 'Too many exports and imports at once; try again.');
     underWay += 1;
     try {
@@ -34,6 +37,9 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
       underWay -= 1;
     }
   };
+}
+
+export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: TransferLimit): readonly Route[] {
   return [
     {
       method: 'GET',

@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import type { Dispatch } from '../../../../../main/api/dispatch.ts';
 import { BODIES_BYTES_MAX, readBody } from '../../../../../main/api/http/exchange.ts';
-import { transferRoutes } from '../../../../../main/api/http/routes/transfer.ts';
+import { transferLimit, transferRoutes } from '../../../../../main/api/http/routes/transfer.ts';
 import type { Watchers } from '../../../../../main/api/http/watch.ts';
 
 const MEBIBYTE = 1024 * 1024;
@@ -43,7 +43,7 @@ test('QP-18 concurrent exports and imports are limited', async () => {
     engine: () => ({ execute: () => new Promise(() => undefined) }),
     level: () => undefined,
   } as unknown as Dispatch;
-  const route = transferRoutes(never, {} as Watchers).find(({ path }) => path === '/v1/export');
+  const route = transferRoutes(never, {} as Watchers, transferLimit()).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);
   const start = (): unknown =>
     route.handle(
