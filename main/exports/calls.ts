@@ -35,17 +35,34 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   },
   folderExports: {
     params: noParams,
-    http: { method: 'GET', path: '/v1/exports', summary: 'List the exports into directories', body: ({ exports }) => ({ exports: exports.map(withoutPhrase) }) },
+    http: {
+      method: 'GET',
+      path: '/v1/exports',
+      summary: 'List the exports into directories',
+      body: ({ exports }) => ({ exports: exports.map(withoutPhrase) }),
+    },
     handle: (host) => ({ exports: host.folderExports.list() }),
   },
   awaitFolderExport: {
     params: byId,
-    http: { method: 'GET', path: '/v1/exports/:id', summary: 'Wait briefly for an export', errors: ['NOT_FOUND'], body: withoutPhrase },
+    http: {
+      method: 'GET',
+      path: '/v1/exports/:id',
+      summary: 'Wait briefly for an export',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrase,
+    },
     handle: (host, { id }) => host.folderExports.progress(id),
   },
   stopFolderExport: {
     params: byId,
-    http: { method: 'POST', path: '/v1/exports/:id/stop', summary: 'Stop an export', errors: ['NOT_FOUND'], body: withoutPhrase },
+    http: {
+      method: 'POST',
+      path: '/v1/exports/:id/stop',
+      summary: 'Stop an export',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrase,
+    },
     handle: (host, { id }) => host.folderExports.stop(id),
   },
 });

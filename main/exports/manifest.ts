@@ -45,7 +45,15 @@ const fileSchema = v.object({
   /** A `copy` is another sibling of `key`. A `derived` file shows other files, or the checklist `key`. */
   role: optional(v.picklist(['copy', 'derived'])),
   /** The key's permanent ids. */
-  ids: optional(list(v.pipe(v.string(), v.check((id) => parseRecordId(id) === id, 'not an id')), IDS_MAX)),
+  ids: optional(
+    list(
+      v.pipe(
+        v.string(),
+        v.check((id) => parseRecordId(id) === id, 'not an id'),
+      ),
+      IDS_MAX,
+    ),
+  ),
   /** The SHA-256 of a derived file or of a note that may have links. It shows whether the file was edited. */
   hash: optional(v.string()),
   /** The rewritten links in order: the offset in UTF-16 code units, the text in the file, and the text in the value. */

@@ -5,6 +5,7 @@ import { logOf } from '../moves/marks.ts';
 import { movedTo } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { mapLimit } from '../shared/each-limit.ts';
+import { hasCode } from '../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../shared/record-id.ts';
 import { isSameKey } from '../shared/same-key.ts';
 import { locate, sightingOf } from './locate.ts';
@@ -69,14 +70,19 @@ export function resolveIds(engine: IdEngine, texts: readonly string[]): Promise<
   return mapLimit(texts, UNSIZED_KEYS, (id) => ids.resolve(id));
 }
 
-/** Yields every id whose record exists, with the record's key. */
+/** Yields every id with its record's key. It skips records that are deleted, or on offline devices. */
 export async function* everyId(engine: IdEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
   const all: string[] = [];
   for await (const id of new Registry(engine).all()) all.push(id);
-  for (const group of groupsOf(all, () => UNSIZED_BYTES)) {
-    const names = await resolveIds(engine, group);
-    for (const [at, name] of names.entries()) if (name !== null) yield { id: group[at] ?? '', name };
-  }
+  const ids = new Ids(engine);
+  const resolve = async (id: string) => {
+    const name = await ids.resolve(id).catch((error: unknown) => {
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return null;
+      throw error;
+    });
+    return name === null ? [] : [{ id, name }];
+  };
+  for (const group of groupsOf(all, () => UNSIZED_BYTES)) yield* (await Promise.all(group.map(resolve))).flat();
 }
 
 export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {

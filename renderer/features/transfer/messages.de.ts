@@ -24,8 +24,7 @@ export default {
     asFolderDetail: 'Gewöhnliche Dateien für Obsidian, Excel und andere Programme',
     exportInto: 'Neuen Ordner anlegen in',
     exportNeedsFolder: 'Geben Sie an, wohin der neue Ordner soll.',
-    plainHint:
-      'Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
+    plainHint: 'Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
     exportShare: 'Bisher { $done } von { $total }, { $size }',
     exportGoesOn: 'Der Export läuft weiter, wenn Sie dies schließen.',
     exportFiles: `{ $count ->

@@ -22,8 +22,7 @@ export const t = translator('transfer', {
   asFolderDetail: 'Ordinary files for Obsidian, Excel and other programs',
   exportInto: 'Make the new folder in',
   exportNeedsFolder: 'Say where the new folder should go.',
-  plainHint:
-    'Earlier versions are not in it. Whoever has the files can read them.',
+  plainHint: 'Earlier versions are not in it. Whoever has the files can read them.',
   exportShare: '{ $done } of { $total }, { $size } so far',
   exportGoesOn: 'The export goes on if you close this.',
   exportFiles: `{ $count ->
