@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { decoded } from '../../../shared/links/targets.ts';
 import { idIn, isUrl } from './layout.ts';
 
-export interface Reference {
+interface Reference {
   readonly words: string;
   readonly target: string;
 }

@@ -4,7 +4,7 @@ import { dateOf, orderOf, type DayOrder } from '../../../shared/fields/spellings
 import { numberOf, readAmount } from '../../../shared/merge/amounts.ts';
 import { amountsIn, numberProposal, repeatedWords, type Proposal } from '../../../sheets/columns/proposals.ts';
 
-export interface Typed {
+interface Typed {
   readonly proposal: Proposal;
   /** The value to store for a filled cell. */
   readonly valueOf: (cell: string) => string | number | boolean | readonly string[] | undefined;
