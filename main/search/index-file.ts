@@ -21,7 +21,7 @@ import { termsOf } from '../shared/search/words.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
-import { looseMatchesOf } from './loose-matches.ts';
+import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
 import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
 import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
@@ -236,15 +236,16 @@ export function openIndex(file: string): IndexCalls {
         const ranked = some.length > RANKED_MAX ? some : some.toSorted((a, b) => lengthOf(a) - lengthOf(b));
         for (const row of ranked) if (!found.has(idOf(row))) found.set(idOf(row), row);
       };
-      const matches = matchesOf(query);
+      if (query.loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
+      const matches = query.loose === undefined || mayMatchExactly(query.words, vocabulary) ? matchesOf(query) : [];
       for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
       for (const match of matches)
         if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
       let isCut = false;
       if (query.loose !== undefined && found.size < from + limit) {
-        if (database.inTransaction) inTransaction(() => vocabulary.flush());
         for (const loose of looseMatchesOf(query.loose, vocabulary)) {
           isCut ||= loose.isCut;
+          if (loose.match === undefined) continue;
           const matching = rows('words', loose.match, most + found.size);
           // `words` includes the names, and an expansion is costly to open in a second table.
           if (matching.every((row) => found.has(idOf(row)))) continue;
@@ -306,7 +307,7 @@ function prepared(file: string): Database {
   const database = new sqlite.Database(file);
   // This SQLite build has no shared memory, so WAL needs exclusive locking. The log is synced once for many changes.
   database.exec(
-    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -12000;',
+    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;',
   );
   return database;
 }

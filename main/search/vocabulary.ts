@@ -21,8 +21,8 @@ export const VOCABULARY_TABLES = `
 const BLOCKS_WITH_GRAMS = 'SELECT terms FROM grams CROSS JOIN blocks ON id = grams.rowid WHERE grams MATCH ?';
 
 /** The most terms to remember as stored, which saves a look-up for each common word. */
-const KNOWN_MAX = 50_000;
-const PENDING_MAX = 20_000;
+const KNOWN_MAX = 40_000;
+const PENDING_MAX = 10_000;
 /** FTS5 spends more on a row than on the few trigrams of one term. */
 const BLOCK_TERMS = 16;
 /** A transaction that removes keys checks one block, and another for each key, up to this many. */
@@ -88,12 +88,23 @@ export class Vocabulary {
     this.#pending = [];
   }
 
-  /** Lists terms that contain the word after their first letter, newest first. */
+  /** Lists terms that begin with the word, which must be longer than `INSIDE_CHARS_MIN`. The word itself is first. */
+  beginning(word: string, limit: number): readonly string[] {
+    const [row] = this.#sql.all<{ readonly terms: string | null }>(
+      `SELECT group_concat(term, ' ') AS terms FROM (SELECT term FROM terms WHERE term BETWEEN ? AND ? ORDER BY term LIMIT ?)`,
+      word,
+      `${word}\u{10ffff}`,
+      limit,
+    );
+    return row?.terms?.split(' ') ?? [];
+  }
+
+  /** Lists terms that contain the word after their first letter. The oldest are first, since they tend to be common. */
   containing(word: string, limit: number): readonly string[] {
     const trigrams = trigramsOf(Array.from(word));
     if (trigrams.length === 0) return [];
     const blocks = this.#sql.all<Pick<Block, 'terms'>>(
-      `${BLOCKS_WITH_GRAMS} AND terms GLOB ? ORDER BY grams.rowid DESC LIMIT ?`,
+      `${BLOCKS_WITH_GRAMS} AND terms GLOB ? ORDER BY grams.rowid LIMIT ?`,
       quoted(trigrams).join(' AND '),
       `*[^ ${JOINED}]${word}*`,
       limit,
@@ -164,6 +175,7 @@ function halfTokensOf(letters: readonly string[], length: number): readonly stri
   return halvesOf(letters, length).map((half, at) => `${length}${at === 0 ? '<' : '>'}${half.join('')}`);
 }
 
-function quoted(tokens: readonly string[]): readonly string[] {
+/** Tokens contain no quotation marks, so they need no escaping. */
+export function quoted(tokens: readonly string[]): readonly string[] {
   return [...new Set(tokens)].map((token) => `"${token}"`);
 }

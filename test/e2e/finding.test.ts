@@ -1,7 +1,8 @@
 /** Tests full-text search, and locating unavailable records, in Chromium. */
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
-import { soon } from '../cluster/member-harness.ts';
+import { LAUNCHER, soon } from '../cluster/member-harness.ts';
 import { writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { assertAccessible, close } from './browser.ts';
@@ -70,6 +71,22 @@ test('SE-19 the palette finds loosely, and selects the word that matched', TIMEO
   await screenshotThemes(page, 'found-loosely');
   await hit.click();
   await page.waitForFunction(() => String(getSelection()) === 'e-mail');
+  await close(opened);
+});
+
+test('SE-20 the table and `search --loose` find a word despite a slip', TIMEOUT, async () => {
+  await write('machines/keys/M-1', '{"Name": "Forklift", "Part": "XK4471B"}', 'application/json');
+  await write('machines/keys/M-2', '{"Name": "Crane", "Part": "6204-2RS"}', 'application/json');
+  const search = (...args: readonly string[]): string => {
+    const command = [LAUNCHER, 'search', ...args, '--data-dir', stage.member().dataDir];
+    return spawnSync(process.execPath, command, { encoding: 'utf8' }).stdout;
+  };
+  await soon(async () => assert.match(search('--loose', 'forklfit'), /M-1 +Name +Forklift/));
+  assert.doesNotMatch(search('forklfit'), /M-1/);
+  const opened = await stage.open('#/keys/machines');
+  await opened.page.getByTestId('table-filter').fill('forklfit');
+  await opened.page.getByTestId('table-count').filter({ hasText: /^1 of 2 records\s+· No exact match/ }).waitFor();
+  await screenshotThemes(opened.page, 'table-loose');
   await close(opened);
 });
 

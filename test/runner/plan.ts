@@ -48,6 +48,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/backup/daily/daily-backups.test.ts',
       'test/property/mirror-laws.test.ts',
       'test/unit/main/cli/cli.test.ts',
+      'test/unit/main/search/loose.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/exports/zip.test.ts',
       'test/unit/main/imports/imports.test.ts',

@@ -155,6 +155,13 @@ test('SE-17 a cut expansion is reported, until its terms are out of use', (t) =>
   assert.deepEqual(keys('99x7'), ['numbers']);
 });
 
+test('SE-17 a word that begins very many terms is cut beside a loose word', (t) => {
+  const numbers = Array.from({ length: 600 }, (_, at) => `order${at}`).join(' ');
+  const { find, keys } = indexOf(t, { numbers, whole: 'order forklift', begun: 'order599 forklift' });
+  assert.deepEqual([keys('order lift'), find('order lift').isCut], [['whole'], true]);
+  assert.deepEqual([keys('order5 lift'), find('order5 lift').isCut], [['begun'], false]);
+});
+
 test('SE-18 the index finds exactly the texts that the rules match', (t) => {
   let seed = 1;
   const next = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
