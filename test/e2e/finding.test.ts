@@ -70,6 +70,8 @@ test('SE-19 the palette finds loosely, and selects the word that matched', TIMEO
   }
   await screenshotThemes(page, 'found-loosely');
   await hit.click();
+  await page.locator('.cm-selectionBackground').waitFor();
+  await page.locator('.cm-content').focus();
   await page.waitForFunction(() => String(getSelection()) === 'e-mail');
   await close(opened);
 });
@@ -84,8 +86,12 @@ test('SE-20 the table and `search --loose` find a word despite a slip', TIMEOUT,
   await soon(async () => assert.match(search('--loose', 'forklfit'), /M-1 +Name +Forklift/));
   assert.doesNotMatch(search('forklfit'), /M-1/);
   const opened = await stage.open('#/keys/machines');
+  await opened.page.getByTestId('show-table').click();
   await opened.page.getByTestId('table-filter').fill('forklfit');
-  await opened.page.getByTestId('table-count').filter({ hasText: /^1 of 2 records\s+· No exact match/ }).waitFor();
+  await opened.page
+    .getByTestId('table-count')
+    .filter({ hasText: /^1 of 2 records\s+· No exact match/ })
+    .waitFor();
   await screenshotThemes(opened.page, 'table-loose');
   await close(opened);
 });

@@ -5,14 +5,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Engine } from '../../../main/engine/engine.ts';
+import { tuneHeap } from '../../../main/member/heap.ts';
 import { openSearch, type Search } from '../../../main/search/search.ts';
-import { DEFAULT_SETTINGS, keyRef, type Notice } from '../../../p2p/index.ts';
+import { DEFAULT_SETTINGS, keyRef, LEAVES_PER_PARTITION, type Notice } from '../../../p2p/index.ts';
 import { openStore } from '../../../storage/index.ts';
 import { median, quantile } from '../ratios.ts';
 import { BUCKET, EXACT, LOOSE, mutation, nameOf, PARTITIONS } from './corpus.ts';
 
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
+// A member collects garbage under these settings.
+tuneHeap();
 
 const QUESTIONS = 100;
 const ROUNDS = 2;
@@ -32,7 +35,10 @@ const engine: Pick<Engine, 'onNotice' | 'bucketSettings'> = {
 };
 
 // Reading every record first puts the store's cache and its mapped files into the baseline.
-for (let partition = 0; partition < PARTITIONS; partition += 1) await store.leaves(partition);
+for (let partition = 0; partition < PARTITIONS; partition += 1) {
+  await store.leaves(partition);
+  await store.leafEntries(partition, { first: 0, last: LEAVES_PER_PARTITION - 1 });
+}
 for (let record = 0; record < keys; record += 1) await store.read(keyRef(BUCKET, nameOf(record), PARTITIONS));
 const beforeBytes = residentBytes();
 const [beganMs, beganCpuMs] = [performance.now(), cpuMs()];
