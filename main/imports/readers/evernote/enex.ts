@@ -15,12 +15,12 @@ export interface Note {
 }
 
 /** The resources of a note precede the note. */
-export type EnexPart<Data> =
+type EnexPart<Data> =
   | { readonly kind: 'resource'; readonly fields: Fields; readonly data: Data | undefined }
   | { readonly kind: 'note'; readonly note: Note };
 
 /** Consumes the decoded bytes of a resource to their end. */
-export type Keep<Data> = (bytes: AsyncIterable<Buffer>) => Promise<Data>;
+type Keep<Data> = (bytes: AsyncIterable<Buffer>) => Promise<Data>;
 
 const ROOT = 'en-export';
 const FIELD_BYTES_MAX = 16_384;
