@@ -77,6 +77,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'clusters that wait for ring changes or failure detection in real time; the simulator covers the logic',
     files: [
       'test/cluster/copies.test.ts',
+      'test/cluster/daily-backups.test.ts',
       'test/cluster/departures.test.ts',
       'test/cluster/exports.test.ts',
       'test/cluster/file-text.test.ts',
