@@ -9,7 +9,8 @@ import { t } from '../../shared/messages/backups.ts';
 import { keyLine } from '../backup-line.ts';
 import type { StoredRecords } from '../stored-records.ts';
 import { codeOf, markerOf, receiptOf } from './backup-set.ts';
-import { cipherOf, type Cipher } from './cipher.ts';
+import type { Cipher } from './cipher.ts';
+import { cipherOf } from './set-cipher.ts';
 import { AGE_EXTENSION, backupNameOf, KEY_FILE } from './layout.ts';
 import { linesOf, readPart } from './stored-parts.ts';
 

@@ -7,7 +7,7 @@ import type { Engine, Log } from '../../engine/engine.ts';
 import { roomForFiles } from '../../files/disk-room.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { codeOf, markerOf } from './backup-set.ts';
-import { cipherOf } from './cipher.ts';
+import { cipherOf } from './set-cipher.ts';
 import { removeUnused, thin } from './clean-set.ts';
 import type { BackupSettings } from './settings.ts';
 import { writeBackup } from './write-backup.ts';

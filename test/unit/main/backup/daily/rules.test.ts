@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { cipherOf } from '../../../../../main/backup/daily/cipher.ts';
+import { cipherOf } from '../../../../../main/backup/daily/set-cipher.ts';
 import { isDue, warningOf, type Circumstances } from '../../../../../main/backup/daily/schedule.ts';
 import { surplusOf, type Dated } from '../../../../../main/backup/daily/thinning.ts';
 import { writeVerified } from '../../../../../main/backup/daily/verified-file.ts';
