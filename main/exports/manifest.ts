@@ -133,7 +133,7 @@ function asDamage<T>(parse: () => T): T {
   }
 }
 
-export function damagedManifest(reason: string): ApiError {
+function damagedManifest(reason: string): ApiError {
   const cause = reason.slice(0, CAUSE_CHARS_MAX).toWellFormed();
   return new ApiError('BAD_REQUEST', t.phrase('damagedManifest', { name: MANIFEST_NAME, cause }));
 }
