@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { buffer } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { Extractor } from '../../../../main/file-text/extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../main/file-text/kinds.ts';
@@ -34,13 +35,13 @@ test('SE-40 the runs of a Word paragraph are joined, and deleted text and field 
 test('SE-40 the paragraphs of an ODT file and the rows of a workbook become lines', async () => {
   const odt = zipWith({ 'content.xml': '<a><text:p>one<text:s/><text:span>t</text:span>wo</text:p></a>' });
   assert.equal(await textOf('open-document', odt), 'one two\n');
-  const chunks = await Array.fromAsync(
+  const workbook = await buffer(
     writeWorkbook([
       ['Part', 'Stock'],
       ['Bearing', 6204],
     ]),
   );
-  assert.match(await textOf('workbook', Buffer.concat(chunks)), /\nPart Stock\nBearing 6204\n$/);
+  assert.match(await textOf('workbook', workbook), /\nPart Stock\nBearing 6204\n$/);
 });
 
 test('SE-42 a damaged document has no text, and a long text is cut', async () => {
