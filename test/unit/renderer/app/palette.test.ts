@@ -116,7 +116,7 @@ test('WN-140 a checklist hit is shown without a field name', async () => {
   palette.close();
 });
 
-test('SE-19 loose hits follow the commands, and a cut answer asks for another word', async () => {
+test('SE-19 loose hits follow the commands, and a cut answer asks for another word', async (t) => {
   const hit: SearchHit = {
     bucket: 'b',
     key: 'Bins',
@@ -127,8 +127,8 @@ test('SE-19 loose hits follow the commands, and a cut answer asks for another wo
   };
   const hits = [hit, { ...hit, key: 'Sofa', matched: ['settlings'] }];
   const palette = await ask('settings', ({ loose }) => Promise.resolve({ hits, complete: false, cut: loose === true }));
+  t.after(() => palette.close());
   await soon(async () => assert.match(palette.statusText, /^More notes have these words/));
   const labels = palette.items.map(({ label }) => label);
   assert.deepEqual([labels[0], labels.length > 2, labels.at(-1)], ['Bins', true, 'Sofa']);
-  palette.close();
 });
