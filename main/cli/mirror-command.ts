@@ -28,7 +28,7 @@ export async function mirror(call: Invocation): Promise<ExitCode> {
   call.out(`${call.json ? JSON.stringify(found) : `${found.state}: ${found.files} files in ${found.dir}`}\n`);
   warn(call, found);
   if (found.error !== undefined) return exitCodeOf(found.error.code);
-  return found.question === undefined ? 0 : exitCodeOf('CHANGED_MEANWHILE');
+  return found.question === undefined ? 0 : 4;
 }
 
 async function list(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
