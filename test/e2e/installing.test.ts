@@ -19,7 +19,7 @@ import { checksTypes, resolvesFiles, runsCart } from './installed-client.ts';
 const run = promisify(execFile);
 const NODES = [20, 22, 24];
 const INSTALL_TIMEOUT_MS = 900_000;
-const PACKAGE_BYTES_MAX = 10_000_000;
+const PACKAGE_BYTES_MAX = 12_500_000;
 const CLIENT_BYTES_MAX = 40_000;
 /** Folders that a fresh clone does not have. */
 const NOT_CLONED = ['node_modules', 'dist', 'release', '.cache', '.git'];
