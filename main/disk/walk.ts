@@ -28,21 +28,29 @@ export async function* walk(root: string, skips: (path: string) => boolean): Asy
     const names = ((await (folder === '' ? listing : unlessMissing(listing))) ?? []).sort();
     for (let from = 0; from < names.length; from += AT_ONCE) {
       const paths = names.slice(from, from + AT_ONCE).map((name) => folder + name);
-      const states = await Promise.all(paths.map((path) => unlessMissing(lstat(join(root, path), { bigint: true }))));
-      for (const [at, path] of paths.entries()) {
-        const found = states[at];
-        if (found === undefined) {
-          if (path.includes('\uFFFD')) yield { path, kind: 'skipped', size: 0, modifiedMs: 0, stamp: '' };
-          continue;
-        }
-        const facts = { path, size: Number(found.size), modifiedMs: Number(found.mtimeMs), stamp: stampOf(found) };
-        if (skips(path)) yield { ...facts, kind: 'skipped' };
-        else if (found.isDirectory()) folders.push(`${path}/`);
-        else if (found.isSymbolicLink()) yield { ...facts, kind: 'link' };
-        else yield { ...facts, kind: found.isFile() ? 'file' : 'skipped' };
+      for (const entry of await Promise.all(paths.map((path) => examine(root, path, skips)))) {
+        if (entry === undefined) continue;
+        if (typeof entry === 'string') folders.push(entry);
+        else yield entry;
       }
     }
   }
+}
+
+/** Returns the path of a folder to enter, with its trailing slash. */
+async function examine(
+  root: string,
+  path: string,
+  skips: (path: string) => boolean,
+): Promise<Walked | string | undefined> {
+  const found = await unlessMissing(lstat(join(root, path), { bigint: true }));
+  if (found === undefined)
+    return path.includes('\uFFFD') ? { path, kind: 'skipped', size: 0, modifiedMs: 0, stamp: '' } : undefined;
+  const facts = { path, size: Number(found.size), modifiedMs: Number(found.mtimeMs), stamp: stampOf(found) };
+  if (skips(path)) return { ...facts, kind: 'skipped' };
+  if (found.isDirectory()) return `${path}/`;
+  if (found.isSymbolicLink()) return { ...facts, kind: 'link' };
+  return { ...facts, kind: found.isFile() ? 'file' : 'skipped' };
 }
 
 function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
