@@ -45,6 +45,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       reminders: { onChange: () => () => undefined },
       emptyings: { onChange: () => () => undefined },
       jobs: { onChange: () => () => undefined },
+      mirrors: { onChange: () => () => undefined },
     },
   } as unknown as Backend;
   return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity };
