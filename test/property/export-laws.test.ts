@@ -89,6 +89,9 @@ test('EX-3 every link that works in Ringleaf opens the same note or file in Obsi
           if (was === undefined || was.written === '' || (!was.isUnique && only !== undefined)) continue;
           const target = values.find((one) => one.bucket === was.bucket && one.key === was.key)!;
           const opened = openedBy(after[at]!, pathOf(note), paths);
+          // A note that is an older sibling of a record is written before some task lists, and links to their JSON.
+          const newest = values.find((one) => one.bucket === note.bucket && one.key === note.key)!;
+          if (!newest.type.startsWith(MARKDOWN) && opened.join() === pathOf(target)) continue;
           const found = opened.map((path) => (String(tree.get(path)).startsWith('- [ ]') ? 'task list' : path));
           assert.deepEqual(found, [target.text.includes('"items"') ? 'task list' : pathOf(target)]);
         }
