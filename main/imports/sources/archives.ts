@@ -24,6 +24,7 @@ export interface Archive {
 export class ArchiveError extends ApiError {}
 
 const MIB = 1024 ** 2;
+const TAR_BLOCK_BYTES = 512;
 const UNIX = 3;
 const FILE_TYPE = { mask: 0o170000, link: 0o120000 } as const;
 
@@ -62,6 +63,7 @@ export async function listZip({ name, onDisk, onProgress }: Archive): Promise<re
 export async function listTar({ name, onDisk, onProgress }: Archive): Promise<readonly Entry[]> {
   const source = openBytes(onDisk);
   const entries: Entry[] = [];
+  let end = 0;
   const tar = extract();
   const input = createReadStream(onDisk, { highWaterMark: MIB }).on('data', onProgress);
   pipeline(input, tar, () => undefined);
@@ -75,6 +77,7 @@ export async function listTar({ name, onDisk, onProgress }: Archive): Promise<re
         byteOffset,
       } = entry.header as typeof entry.header & { byteOffset: number };
       entry.resume();
+      end = byteOffset + size;
       if (type === 'file' || type === 'contiguous-file') {
         const chunks = () => streamed(rangeOf(source, byteOffset, size));
         entries.push({ path, size, modifiedMs: mtime?.getTime(), chunks });
@@ -84,6 +87,8 @@ export async function listTar({ name, onDisk, onProgress }: Archive): Promise<re
   } catch {
     throw damaged(name, t.phrase('causeTar'));
   }
+  // Without its closing block, the archive was cut between two entries.
+  if (source.size < end + TAR_BLOCK_BYTES) throw damaged(name, t.phrase('causeTar'));
   return entries;
 }
 

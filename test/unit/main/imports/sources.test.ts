@@ -104,6 +104,7 @@ test('IM-6 a damaged, encrypted or exploding archive is refused with its cause',
     [inner(inner(zipOf([note]))), /archives within archives/],
     [gzipSync(Buffer.concat([await tarOf({}), zeros.content])), /more than 200 times/],
     [(await tarOf({ 'a.md': note.content })).subarray(0, 700), /ends too early/],
+    [(await tarOf({ 'a.md': 'a', 'b.md': 'b' })).subarray(0, 1_024), /ends too early/],
   ];
   for (const [bytes, message] of cases) await assert.rejects(readFile(t, bytes), { message });
 });
