@@ -153,7 +153,7 @@ export default {
     notAnExportHint: `{ $count ->
       [one] Die einzige Zeile ist kein Eintrag.
      *[other] Keine der ersten { $count } Zeilen ist ein Eintrag.
-    } Wählen Sie eine Datei, die mit „Exportieren“ oder „ringleaf export“ erstellt wurde.`,
+    } Wählen Sie eine Sicherung von Ringleaf, eine Tabelle, ein Word-Dokument, einen Ordner oder eine ZIP-Datei mit Notizen oder einen Export aus Notion, Evernote, Joplin oder Google Keep.`,
     tooFewDevices: 'Zu wenige Geräte sind erreichbar',
     tooFewDevicesHint:
       'Die Einträge dieser Datei liegen auf Geräten, die aus oder nicht erreichbar sind. Prüfen Sie die Datei erneut, wenn eines davon wieder da ist.',

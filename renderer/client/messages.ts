@@ -147,7 +147,7 @@ export const t = translator('client', {
   notAnExportHint: `{ $count ->
     [one] Its only line is no record.
    *[other] None of its first { $count } lines is a record.
-  } Choose a file that was made with Export, or by “ringleaf export”.`,
+  } Choose a backup of Ringleaf, a spreadsheet, a Word document, a folder or zip of notes, or an export of Notion, Evernote, Joplin or Google Keep.`,
   tooFewDevices: 'Too few devices are reachable',
   tooFewDevicesHint:
     'The records of this file are kept on devices that are off or out of reach. Check the file again when one of them is back.',
