@@ -44,7 +44,7 @@ export async function importFiles(call: Invocation, path: string, bucket: string
 }
 
 export function printReport(call: Invocation, report: FileImportReport): ExitCode {
-  const { id, dryRun, counts, written, changed, unchanged, failed, failures, leftOut } = report;
+  const { id, dryRun, counts, written, changed, unchanged, superseded = 0, failed, failures, leftOut } = report;
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     const { notes, records, pictures, files } = counts;
@@ -54,6 +54,7 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
     const unnamed = Object.values(leftOut.counts).reduce((sum, count) => sum + count, 0) - leftOut.files.length;
     const lines = [
       ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
+      ...(superseded > 0 ? [`${superseded} of the unchanged keys were edited since, and keep their edits`] : []),
       ...leftOut.files.map(({ name, reason }) => `left out: ${show(name)} (${REASONS[reason]})`),
       ...(unnamed > 0 ? [`left out: ${unnamed} more`] : []),
       ...failureLines(report),

@@ -80,6 +80,8 @@ export interface FileImport {
   /** The part of `written` that replaces another value. */
   readonly changed: number;
   readonly unchanged: number;
+  /** The part of `unchanged` whose key had the imported value earlier, and was edited since. */
+  readonly superseded?: number;
   /** The first 100 keys that could not be read or written. */
   readonly failures: readonly ImportFailure[];
   readonly failed: number;
@@ -95,7 +97,7 @@ export interface FileImport {
 /** The result of importing an archive or a document. */
 export interface FileImportReport extends Pick<
   FileImport,
-  'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'failures' | 'failed'
+  'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'superseded' | 'failures' | 'failed'
 > {
   /** Names the import for an undo. Absent in a dry run. */
   readonly id?: string;

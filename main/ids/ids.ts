@@ -1,5 +1,6 @@
 /** Issues and resolves permanent ids. Everything here works offline. */
 import { randomBytes } from 'node:crypto';
+import type { ReadSibling } from '../../p2p/index.ts';
 import type { FoundRecord, KeyName } from '../contract/index.ts';
 import { logOf } from '../moves/marks.ts';
 import { movedTo } from '../moves/trail.ts';
@@ -38,10 +39,17 @@ export class Ids {
     return id;
   }
 
-  /** Gives the key an id that it had in another team. An id that this team knows stays with its record. */
-  async adopt(id: string, name: KeyName): Promise<void> {
+  /**
+   * Gives the key an id that it had in another team. An id that this team knows stays with its record.
+   * @param isUndo Whether a deletion has undone an import, which frees the record's ids.
+   */
+  async adopt(id: string, name: KeyName, isUndo: (deletion: ReadSibling) => boolean): Promise<void> {
     const registry = this.#registry;
-    if (registry.exists && (await registry.read(id)) !== undefined) return;
+    const known = registry.exists ? await registry.read(id) : undefined;
+    if (known !== undefined) {
+      const { siblings } = await registry.ports.keys.read(known);
+      if (siblings.length === 0 || siblings.some((one) => isLive(one) || !isUndo(one))) return;
+    }
     const read = await registry.ports.keys.read(name);
     const live = read.siblings.find(isLive);
     if (live === undefined) return;

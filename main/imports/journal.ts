@@ -36,11 +36,23 @@ export interface WriteEntry extends KeyName {
   readonly before?: { readonly value: string; readonly contentType: string };
 }
 
+const WRITE_ID_PREFIX = 'import-';
+
 export function hashOfVersion({ value, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string {
   return createHash('sha256')
     .update(`${contentType}\n`)
     .update(value ?? '')
     .digest('base64url');
+}
+
+/** Repeating a write whose answer was lost adds no version. */
+export function writeIdOf(importId: string, hash: string): string {
+  return `${WRITE_ID_PREFIX}${importId}-${hash.slice(0, 16)}`;
+}
+
+/** Whether an import or its undo wrote the version. */
+export function isImported({ writeId }: ReadSibling): boolean {
+  return writeId.startsWith(WRITE_ID_PREFIX);
 }
 
 export function dotsOf(siblings: readonly ReadSibling[]): string {

@@ -8,7 +8,7 @@ import type { ImportApp, ImportCounts, KeyName, LeftOutFile, LeftOutReason } fro
 import { syncFolder } from '../disk/durable.ts';
 import { stateOf } from '../disk/local-file.ts';
 import { essenceOf, isJsonType } from '../formats/charset.ts';
-import { FILE_BYTES_MAX } from '../formats/manifest.ts';
+import { FILE_BYTES_MAX, isFileType } from '../formats/manifest.ts';
 import { toBucket, toKey } from '../formats/names.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
@@ -97,7 +97,8 @@ export class PlanWriter {
       if (!(error instanceof ApiError) || error instanceof ArchiveError || error.code !== 'BAD_REQUEST') throw error;
       return this.leaveOut({ name: item.key, reason: 'damaged' });
     }
-    const contentType = /^[\x20-\x7e]{1,255}$/.test(item.contentType) ? item.contentType : DEFAULT_CONTENT_TYPE;
+    const isValidType = /^[\x20-\x7e]{1,255}$/.test(item.contentType) && !isFileType(item.contentType);
+    const contentType = isValidType ? item.contentType : DEFAULT_CONTENT_TYPE;
     const isSibling = this.#keys.has(id);
     this.#keys.add(id);
     if (!isSibling) this.#counts[categoryOf(contentType)] += 1;

@@ -13,6 +13,7 @@ import type { FileImport, KeyName } from '../contract/index.ts';
 import { stateOf } from '../disk/local-file.ts';
 import { GROUP_KEYS } from '../engine/groups.ts';
 import { t } from '../shared/messages/imports.ts';
+import { isSameKey } from '../shared/same-key.ts';
 import type { TableItem } from './reader.ts';
 
 export type Step = ValueStep | TableStep;
@@ -57,13 +58,20 @@ export class Plan {
     this.#folder = folder;
   }
 
-  /** Yields the steps from position `from` on, at most `GROUP_KEYS` at a time. A table is alone in its page. */
+  /**
+   * Yields the steps from position `from` on, at most `GROUP_KEYS` at a time. A table is alone in its page. No page has
+   * a key twice, so siblings are compared and written one after another.
+   */
   async *pages(from: number): AsyncGenerator<TableStep | readonly ValueStep[], void> {
     let page: ValueStep[] = [];
     for await (const line of linesOf(join(this.#folder, PLAN_FILE))) {
       const step = JSON.parse(line) as Step;
       if (step.at < from) continue;
-      if (step.kind === 'table' || page.length === GROUP_KEYS) {
+      if (
+        step.kind === 'table' ||
+        page.length === GROUP_KEYS ||
+        (step.isSibling && page.some((one) => isSameKey(one, step)))
+      ) {
         if (page.length > 0) yield page;
         page = [];
       }

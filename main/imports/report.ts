@@ -19,7 +19,7 @@ export function withoutPhrases({ failures, error, ...rest }: FileImport): FileIm
 
 /** The answer to a request that imports a file and waits for the end. */
 export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
-  const { id, app = 'files', state, counts, tables, written, changed, unchanged, failed } = ended;
+  const { id, app = 'files', state, counts, tables, written, changed, unchanged, superseded = 0, failed } = ended;
   return {
     ...(!dryRun && { id }),
     dryRun,
@@ -30,6 +30,7 @@ export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
     written,
     changed,
     unchanged,
+    superseded,
     failures: ended.failures.map(withoutPhrase),
     failed,
     leftOut: { files: ended.leftOut, counts: ended.leftOutCounts },

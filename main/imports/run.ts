@@ -6,7 +6,7 @@
  * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
  */
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
-import type { ReadOutcome } from '../../p2p/index.ts';
+import type { ReadOutcome, ReadSibling } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
@@ -16,7 +16,7 @@ import type { EncodedManifest } from '../files/uploads.ts';
 import { Ids } from '../ids/ids.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import { t } from '../shared/messages/imports.ts';
-import { dotsOf, hashOfVersion, type JournalEntry, type WriteEntry } from './journal.ts';
+import { dotsOf, hashOfVersion, isImported, writeIdOf, type JournalEntry, type WriteEntry } from './journal.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import { keysOf, type Pass } from './ports.ts';
 import { isSameContent } from './same-content.ts';
@@ -137,7 +137,7 @@ class Run {
         const step = steps[at];
         if (step?.ids === undefined || typeof result === 'object') return result;
         try {
-          for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key });
+          for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key }, isImported);
           return result;
         } catch (error) {
           return { key: step.key, error };
@@ -153,9 +153,13 @@ class Run {
     const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
     // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
     if (pending !== undefined && pending.dots !== dots && !isSibling) return resultOf(pending);
-    const live = siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : { value, contentType }));
-    const chunks = (): AsyncIterable<Buffer> => plan.chunksOf(step, signal);
-    for (const stored of live) if (await isSameContent({ ...step, bytes, chunks }, stored)) return 'unchanged';
+    const live = withValues(siblings);
+    const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
+    for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
+    // An import does not roll an edit back to a value that the key had before.
+    if (!live.every(isImported))
+      for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
+        if (await isSameContent(imported, earlier)) return 'superseded';
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
     const [old] = live;
     if (dryRun) return old === undefined || isSibling ? 'added' : 'changed';
@@ -184,8 +188,7 @@ class Run {
 
   async #write({ entry, value, contentType, context }: Write): Promise<Result> {
     const { bucket, key } = entry;
-    // Repeating a write whose answer was lost adds no version.
-    const writeId = `import-${this.#options.id}-${entry.hash.slice(0, 16)}`;
+    const writeId = writeIdOf(this.#options.id, entry.hash);
     try {
       await this.#keys.write({ bucket, key, value, contentType, writeId, ...(context !== '' && { context }) });
       return resultOf(entry);
@@ -199,6 +202,10 @@ class Run {
     await beginBucket(this.#options.team.engine, bucket);
     this.#begunBuckets.add(bucket);
   }
+}
+
+function withValues(versions: readonly ReadSibling[]): readonly (ReadSibling & { readonly value: Uint8Array })[] {
+  return versions.flatMap(({ value, ...facts }) => (value === undefined ? [] : { ...facts, value }));
 }
 
 function isLarge({ size }: ValueStep): boolean {

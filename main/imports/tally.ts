@@ -4,16 +4,27 @@ import type { ErrorCode, FileImport } from '../contract/index.ts';
 import type { Log } from '../engine/engine.ts';
 import { errorOf } from './report.ts';
 
-export type Tally = Pick<FileImport, 'done' | 'written' | 'changed' | 'unchanged' | 'failures' | 'failed' | 'kept'>;
+export type Tally = Pick<
+  FileImport,
+  'done' | 'written' | 'changed' | 'unchanged' | 'superseded' | 'failures' | 'failed' | 'kept'
+>;
 
-export type Result = 'added' | 'changed' | 'unchanged' | 'reverted' | 'kept' | 'declared' | Failure;
+export type Result = 'added' | 'changed' | 'unchanged' | 'superseded' | 'reverted' | 'kept' | 'declared' | Failure;
 
 export interface Failure {
   readonly key: string;
   readonly error: unknown;
 }
 
-export const NO_TALLY: Tally = { done: 0, written: 0, changed: 0, unchanged: 0, failures: [], failed: 0 };
+export const NO_TALLY: Tally = {
+  done: 0,
+  written: 0,
+  changed: 0,
+  unchanged: 0,
+  superseded: 0,
+  failures: [],
+  failed: 0,
+};
 
 const FAILURES_MAX = 100;
 /** These errors are not specific to a key. */
@@ -35,7 +46,8 @@ export function tallied(tally: Tally, results: readonly Result[], log: Log): Tal
     done: tally.done + results.length,
     written: tally.written + count('added') + count('changed'),
     changed: tally.changed + count('changed'),
-    unchanged: tally.unchanged + count('unchanged'),
+    unchanged: tally.unchanged + count('unchanged') + count('superseded'),
+    superseded: (tally.superseded ?? 0) + count('superseded'),
     failures: [...tally.failures, ...failures],
     failed: tally.failed + failed.length,
     ...(tally.kept !== undefined && { kept: tally.kept + count('kept') }),

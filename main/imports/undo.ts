@@ -4,7 +4,7 @@ import { UNSIZED_KEYS } from '../engine/groups.ts';
 import type { BulkAccess } from '../engine/offline-fallback.ts';
 import { isDeparture, isLive } from '../moves/writes.ts';
 import { idOf } from '../shared/links/resolve.ts';
-import { dotsOf, hashOfVersion, type Journal, type WriteEntry } from './journal.ts';
+import { dotsOf, hashOfVersion, writeIdOf, type Journal, type WriteEntry } from './journal.ts';
 import { keysOf, type Pass } from './ports.ts';
 import { undeclareTable } from './tables.ts';
 import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
@@ -13,6 +13,7 @@ import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
 export async function undoImport(pass: Pass): Promise<void> {
   const { team, journal, signal, onTally } = pass;
   const keys = keysOf(pass);
+  const writeId = writeIdOf(pass.id, 'undo');
   const giveWay = createYielder();
   const further = await furtherVersions(journal);
   let tally: Tally = { ...NO_TALLY, kept: 0 };
@@ -22,7 +23,10 @@ export async function undoImport(pass: Pass): Promise<void> {
     // The key's first entry reverts all its versions.
     if (versions?.isTaken === true) return 'reverted';
     if (versions !== undefined) versions.isTaken = true;
-    return revert(keys, entry, versions?.hashes ?? []).catch((error: unknown) => ({ key: entry.key, error }));
+    return revert(keys, entry, { further: versions?.hashes ?? [], writeId }).catch((error: unknown) => ({
+      key: entry.key,
+      error,
+    }));
   };
   const revertGroup = async (): Promise<void> => {
     await giveWay();
@@ -45,7 +49,11 @@ async function furtherVersions(journal: Journal): Promise<Map<string, { hashes: 
   return found;
 }
 
-async function revert(keys: BulkAccess, entry: WriteEntry, further: readonly string[]): Promise<Result> {
+async function revert(
+  keys: BulkAccess,
+  entry: WriteEntry,
+  { further, writeId }: { readonly further: readonly string[]; readonly writeId: string },
+): Promise<Result> {
   const { bucket, key, hash, dots, before } = entry;
   const { siblings, context } = await keys.read({ bucket, key });
   const earlier = { value: before && Buffer.from(before.value, 'base64'), contentType: before?.contentType ?? '' };
@@ -57,6 +65,6 @@ async function revert(keys: BulkAccess, entry: WriteEntry, further: readonly str
   if (dotsOf(siblings) === dots || (before === undefined ? isGone : holdsOnly([hashOfVersion(earlier)])))
     return 'reverted';
   if (!holdsOnly([hash, ...further, ...(entry.isSibling === true ? [hashOfVersion(earlier)] : [])])) return 'kept';
-  await keys.write({ bucket, key, context, ...earlier });
+  await keys.write({ bucket, key, context, writeId, ...earlier });
   return 'reverted';
 }

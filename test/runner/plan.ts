@@ -51,6 +51,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/search/loose.test.ts',
       'test/unit/main/file-text/extractor.test.ts',
       'test/unit/main/exports/zip.test.ts',
+      'test/unit/main/imports/again.test.ts',
       'test/unit/main/imports/imports.test.ts',
       'test/unit/main/member/own-records.test.ts',
       'test/unit/main/mirror/sync.test.ts',

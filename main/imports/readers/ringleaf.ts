@@ -55,13 +55,13 @@ export const ringleafReader: Reader = {
       if (columns.length + views.length > 0)
         yield { kind: 'table', bucket: manifest.scope === 'team' ? bucket : context.bucket, columns, views };
     const links = new ReturningLinks(placed.map((one) => ({ path: one.path, name: linkedName(one, context) })));
-    const taken = new Set<string>();
+    const [seen, taken] = [new Set<string>(), new Set<string>()];
     for (const one of placed) {
       const { path, listed, bucket, key, role } = one;
       if (role === 'derived') continue;
       const name = nameOf(one, context);
-      const isSibling = taken.size === taken.add(idOf(name)).size;
-      if (isSibling && role !== 'copy') {
+      const isSibling = seen.size === seen.add(idOf(name)).size;
+      if (role !== 'copy' && taken.size === taken.add(idOf(name)).size) {
         yield { kind: 'left-out', name: path, reason: 'name' };
         continue;
       }
@@ -89,7 +89,7 @@ function manifestIn({ files }: Source): SourceFile | undefined {
   return files.every(({ path }) => path.startsWith(root)) ? file : undefined;
 }
 
-/** Returns the files in the order in which they claim their keys: exported ones, added ones, and copies. */
+/** Returns the files in the order of writing: copies from the oldest, exported files, and added ones. */
 async function placeAll(
   files: readonly SourceFile[],
   rootLength: number,
@@ -112,7 +112,11 @@ async function placeAll(
     const key = listed?.key ?? keyOfPath(bucket === undefined ? path : path.slice(root.length));
     placed.push({ file, path, listed, ...(bucket !== undefined && { bucket }), key, role: listed?.role });
   }
-  const rank = ({ listed, role }: Placed): number => (role === 'copy' ? 2 : Number(listed === undefined));
+  // The manifest lists the siblings of a key from the newest.
+  const copyRanks = new Map(
+    manifest.files.flatMap((one, at) => (one.role === 'copy' ? [[one, -1 - at] as const] : [])),
+  );
+  const rank = ({ listed }: Placed): number => (listed === undefined ? 1 : (copyRanks.get(listed) ?? 0));
   return placed.sort((a, b) => rank(a) - rank(b));
 }
 

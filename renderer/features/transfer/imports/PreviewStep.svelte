@@ -102,6 +102,9 @@
         {:else if preview.unchanged > 0}
           <p data-testid="import-unchanged">{t('thereAlready', { count: preview.unchanged })}</p>
         {/if}
+        {#if preview.superseded}
+          <p data-testid="import-superseded">{t('editedSince', { count: preview.superseded })}</p>
+        {/if}
       {/if}
     </div>
     {#if reading !== null}{@render progress()}{/if}

@@ -104,6 +104,10 @@ export default {
       [one] 1 Element ist schon vorhanden und bleibt unverändert.
      *[other] { $count } Elemente sind schon vorhanden und bleiben unverändert.
     }`,
+    editedSince: `{ $count ->
+      [one] 1 Element wurde hier seitdem bearbeitet und behält seine Änderungen.
+     *[other] { $count } Elemente wurden hier seitdem bearbeitet und behalten ihre Änderungen.
+    }`,
     allThere: 'Alles ist schon vorhanden. Es gibt nichts zu importieren.',
     empty: 'Darin gibt es nichts zu importieren.',
     import: 'Importieren',

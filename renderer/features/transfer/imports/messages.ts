@@ -101,6 +101,10 @@ export const t = translator('importing', {
     [one] 1 item is there already, and stays as it is.
    *[other] { $count } items are there already, and stay as they are.
   }`,
+  editedSince: `{ $count ->
+    [one] 1 item was edited here since, and keeps its changes.
+   *[other] { $count } items were edited here since, and keep their changes.
+  }`,
   allThere: 'All of it is there already. There is nothing to import.',
   empty: 'There is nothing in it to import.',
   import: 'Import',

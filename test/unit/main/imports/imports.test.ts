@@ -1,61 +1,26 @@
-/** Ada imports into a simulated team, with a real worker and a real disk. */
+/** Previews, runs and undos of imports. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { changeSchema, readSchema } from '../../../../main/columns/schemas.ts';
-import type { FileImport } from '../../../../main/contract/index.ts';
-import type { Engine } from '../../../../main/engine/engine.ts';
 import { expect } from '../../../../main/engine/outcomes.ts';
-import { Imports, type NewImport } from '../../../../main/imports/imports.ts';
 import { Journal } from '../../../../main/imports/journal.ts';
 import { PlanWriter } from '../../../../main/imports/plan-writer.ts';
 import { Plan } from '../../../../main/imports/plan.ts';
-import type { ImportTeam } from '../../../../main/imports/ports.ts';
 import { readInWorker } from '../../../../main/imports/read-thread.ts';
 import type { Item } from '../../../../main/imports/reader.ts';
 import { runPlan } from '../../../../main/imports/run.ts';
 import { Scratch } from '../../../../main/imports/scratch.ts';
 import { undoImport } from '../../../../main/imports/undo.ts';
-import { Office } from '../editing/office.ts';
 import { zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
+import { at, numbers, setUp } from './set-up.ts';
 
 const LARGE = randomBytes(1_200_000).toString('hex');
-const at = (key: string) => ({ bucket: 'b', key });
 const notes = (count: number) =>
   Object.fromEntries(Array.from({ length: count }, (_, n) => [`${1_000 + n}.md`, `${n}`]));
-const numbers = ({ state, written, changed, unchanged, failed }: FileImport) =>
-  `${state}: ${written} written, ${changed} changed, ${unchanged} unchanged, ${failed} failed`;
-
-async function setUp(t: TestContext) {
-  const office = new Office(t, 'people');
-  const team: ImportTeam = {
-    id: 'team',
-    engine: office.ada.engine as Engine,
-    files: office.ada.files,
-    log: assert.fail,
-  };
-  const open = async (dataDir = office.dataDir): Promise<Imports> => {
-    const opened = await Imports.open(team, dataDir, Promise.resolve());
-    t.after(() => opened.close(false));
-    return opened;
-  };
-  const imports = await open();
-  const puts: string[] = [];
-  office.around = (command, run) => {
-    if (command.kind === 'put') puts.push(command.key);
-    return run();
-  };
-  const start = (path: string, options: Partial<NewImport> = {}) => {
-    const job = imports.create({ bucket: 'b', paths: [path], ...options });
-    job.run();
-    return job;
-  };
-  const texts = (...keys: string[]) => Promise.all(keys.map(async (key) => (await office.texts(at(key))).join()));
-  return { office, team, imports, open, puts, start, texts };
-}
 
 test('IM-8 a preview writes nothing, and the same import again writes nothing', async (t) => {
   const { office, imports, puts, start, texts } = await setUp(t);
