@@ -32,7 +32,7 @@ export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
-/** The field of a line that names a part in the folder of a daily backup, instead of containing it. */
+/** The field of a line that names contents in the folder of a daily backup, instead of containing them. */
 export const STORED_PART_FIELD = 'storedAs';
 /** Text that JSON escaping expands by more than this factor is written as base64. */
 const ESCAPED_MAX = 2;
@@ -43,7 +43,7 @@ const ESCAPED_MAX = 2;
 const CHUNKED_ENCODING = 'base64-needs-ringleaf-0.3';
 const SIBLINGS_MAX = 10_000;
 /** A sibling has 9 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
-const STRUCTURE = { depthMax: 100, tokensMax: 16 * SIBLINGS_MAX };
+export const LINE_STRUCTURE = { depthMax: 100, tokensMax: 16 * SIBLINGS_MAX };
 /** An actor, a colon and a counter. */
 const DOT_CHARS_MAX = ACTOR_BYTES_MAX + 17;
 
@@ -123,12 +123,12 @@ function settingsJson({
 
 /** Includes the line feed. */
 export function keyLine(bucket: string, key: string, { context, siblings }: ExportOutcome): string {
-  return `${JSON.stringify({ bucket, key, context, siblings: siblings.map(toJson) })}\n`;
+  return `${JSON.stringify({ bucket, key, context, siblings: siblings.map(siblingJson) })}\n`;
 }
 
 /** The `schema` field for a bucket's stored columns. `settings` are those of the bucket of the columns. */
 export function schemaField(settings: BucketSettings, { context, siblings }: ExportOutcome): string {
-  return `"schema":${JSON.stringify({ ...settingsJson(settings), context, siblings: siblings.map(toJson) })}`;
+  return `"schema":${JSON.stringify({ ...settingsJson(settings), context, siblings: siblings.map(siblingJson) })}`;
 }
 
 /** Appends a field to a line. */
@@ -141,7 +141,7 @@ export type LineCommand = ImportCommand & { readonly schema?: readonly ImportCom
 
 /** Parses a line into an import command. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
-  const parsed = parseLine(line, STRUCTURE);
+  const parsed = parseLine(line, LINE_STRUCTURE);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     throw new ApiError('BAD_REQUEST', 'The line is no JSON object: it has a bucket, a key and a value.');
   }
@@ -186,7 +186,7 @@ function schemaIn(parsed: object, key: string, dryRun: boolean): Pick<LineComman
   };
 }
 
-function toJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {
+export function siblingJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {
   return {
     ...encoded(value),
     ...(value && decodeManifest(value, contentType)?.format === 2 && { encoding: CHUNKED_ENCODING }),

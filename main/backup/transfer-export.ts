@@ -46,6 +46,8 @@ export interface ExportChoice {
    * export continues. `read` fetches the part.
    */
   readonly partLine?: (key: string, read: () => Promise<ExportOutcome | undefined>) => Promise<string | undefined>;
+  /** Returns the line for a key, in place of the usual one. */
+  readonly keyLine?: (bucket: string, key: string, found: ExportOutcome) => Promise<string>;
 }
 
 /** @throws ApiError when a partition or a key cannot be read. */
@@ -118,11 +120,10 @@ async function* withSchema(
   if (field !== undefined) yield { text: withField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
 }
 
-interface Reading {
+interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine'> {
   readonly acceptsStale: boolean;
   /** True if the caller was warned that the export may be incomplete. */
   readonly isTold: boolean;
-  readonly partLine: ExportChoice['partLine'];
 }
 
 interface Exported {
@@ -137,7 +138,7 @@ interface Exported {
 async function readingOf(
   engine: Engine,
   { names, settings, unasked, isMaybeStale }: Exported,
-  { isReachable = false, onStale, partLine }: ExportChoice,
+  { isReachable = false, onStale, ...lines }: ExportChoice,
 ): Promise<Reading> {
   // File parts may be unreachable even if all records are reachable.
   const looked = names
@@ -151,13 +152,13 @@ async function readingOf(
   if (!acceptsStale) requireCompleteListing(unasked, isShort, away.field.away);
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) onStale?.(away.field);
-  return { acceptsStale, isTold, partLine };
+  return { acceptsStale, isTold, ...lines };
 }
 
 async function* keyLines(
   engine: Engine,
   bucket: string,
-  { acceptsStale, isTold, partLine }: Reading,
+  { acceptsStale, isTold, partLine, keyLine: ownLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
   const batched = inBatches(engine);
@@ -183,8 +184,9 @@ async function* keyLines(
       else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
       else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
     }
-    if (found.siblings.length > 0)
-      yield { text: keyLine(bucket, key, found), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+    if (found.siblings.length === 0) continue;
+    const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
+    yield { text, kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
   }
 }
 

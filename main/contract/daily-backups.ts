@@ -6,7 +6,7 @@ export interface DailyBackupCalls {
   backups: (params: Record<string, never>) => BackupState;
   /** Sets up daily backups, or changes them. An omitted parameter keeps its value. A running backup is cancelled. */
   setBackups: (params: {
-    /** The absolute path of an existing folder. It is required the first time. */
+    /** The absolute path of a folder, which is created if its parent exists. It is required the first time. */
     readonly dir?: string;
     /** The number of backups to keep, from 1 to 1,000; 30 at first. */
     readonly keep?: number;
@@ -49,7 +49,7 @@ interface BackupFacts {
   readonly at: string;
   /** An absolute path. */
   readonly file: string;
-  /** The size of `file`, which excludes the contents of large files. */
+  /** The size of `file`, which excludes the contents of files. */
   readonly bytes: number;
   /** The backup was read back and compared when it was written. */
   readonly verified: boolean;

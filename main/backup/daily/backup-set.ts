@@ -74,17 +74,21 @@ export async function setsIn(dir: string): Promise<readonly string[]> {
     .map(({ name }) => join(dir, name));
 }
 
-/** Lists the backups of all devices and teams, newest first. @param dir A set, or the folder that contains sets. */
+/**
+ * Lists the backups of all devices and teams, newest first. Those of one set keep their sequence, whatever the clock said.
+ * @param dir A set, or the folder that contains sets.
+ */
 export async function listBackups(dir: string): Promise<readonly ListedBackup[]> {
   await requireFolder(dir);
-  const listed: ListedBackup[] = [];
+  const listed: { readonly backup: ListedBackup; readonly orderMs: number }[] = [];
   for (const set of [dir, ...(await setsIn(dir))]) {
     // Another user's set may be unreadable, and another release's may have a later format.
     const marker = await markerOf(set).catch(() => undefined);
+    let orderMs = Infinity;
     for (const { file, receipt } of await backupsIn(set).catch(() => [])) {
       const found = await stat(file).catch(() => undefined);
       if (found === undefined) continue;
-      listed.push({
+      const backup = {
         at: receipt?.at ?? found.mtime.toISOString(),
         file,
         bytes: found.size,
@@ -93,10 +97,12 @@ export async function listBackups(dir: string): Promise<readonly ListedBackup[]>
         encrypted: file.endsWith(AGE_EXTENSION),
         team: marker?.team ?? null,
         device: marker?.device ?? null,
-      });
+      };
+      orderMs = Math.min(orderMs, Date.parse(backup.at));
+      listed.push({ backup, orderMs });
     }
   }
-  return listed.sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+  return listed.sort((a, b) => b.orderMs - a.orderMs).map(({ backup }) => backup);
 }
 
 /** @throws ApiError `BAD_REQUEST`. */

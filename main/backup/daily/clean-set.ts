@@ -74,7 +74,7 @@ async function partListOf(
     async *names() {
       if (isIntact)
         for await (const { bytes } of splitLines(createReadStream(path), NAME_BYTES_MAX)) yield String(bytes);
-      else for await (const { part } of linesOf(file, cipher)) if (part) yield cipher.partName(part.hash);
+      else for await (const { hashes } of linesOf(file, cipher)) yield* hashes.map((one) => cipher.partName(one));
     },
   };
 }

@@ -7,7 +7,7 @@
  *     ringleaf-2026-12-26-0007.jsonl[.age]      a backup, with its local date and its sequence number
  *     index/ringleaf-2026-12-26-0007.json       its receipt
  *     index/ringleaf-2026-12-26-0007.contents   the stored parts that it names
- *     contents/3f/3f…[.age]                     one part of a file
+ *     contents/3f/3f…[.age]                     one part of a large file, or a whole small file
  */
 import { join } from 'node:path';
 

@@ -1,21 +1,16 @@
 /** Reads a backup as an ordinary export: decrypted, and with the contents of its files. It needs only the set's folder. */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { hashOfFile } from '../../disk/local-file.ts';
-import { PART_TYPE } from '../../files/parts.ts';
 import { t } from '../../shared/messages/backups.ts';
-import { keyLine } from '../backup-line.ts';
+import { LINE_BYTES_MAX } from '../backup-line.ts';
 import type { StoredRecords } from '../stored-records.ts';
 import { codeOf, markerOf, receiptOf } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
 import { cipherOf } from './set-cipher.ts';
 import { AGE_EXTENSION, backupNameOf, KEY_FILE } from './layout.ts';
 import { linesOf, readPart } from './stored-parts.ts';
-
-/** An import takes only the value and the type from the line of a part. */
-const PART_FIELDS = { contentType: PART_TYPE, dot: '', writtenBy: 'backup', writtenAt: 0, writeId: '', seen: '' };
 
 /** @throws ApiError `NOT_FOUND`, or `BAD_REQUEST` for a wrong passphrase or a damaged backup. */
 export async function openBackup(file: string, passphrase: string | undefined): Promise<StoredRecords> {
@@ -57,18 +52,26 @@ async function checkHash(file: string): Promise<void> {
 
 async function* expanded(file: string, cipher: Cipher, onMissing: () => void): AsyncGenerator<string, void> {
   try {
-    for await (const { bytes, part } of linesOf(file, cipher)) {
-      if (part === undefined) {
-        yield `${bytes.toString()}\n`;
-        continue;
-      }
-      const value = await readPart(dirname(file), cipher, part.hash);
-      if (value === undefined) onMissing();
-      else
-        yield keyLine(PARTS_BUCKET, part.key, { kind: 'exported', context: '', siblings: [{ ...PART_FIELDS, value }] });
+    for await (const { hashes, expand } of linesOf(file, cipher)) {
+      const contents = await contentsOf(dirname(file), cipher, hashes);
+      if (contents === undefined) onMissing();
+      else yield expand(contents);
     }
   } catch {
     // The import keeps the lines that were read, and reports the rest as damaged.
     onMissing();
   }
+}
+
+/** Returns `undefined` if one of them is missing or damaged, or if they would not fit into a line. */
+async function contentsOf(set: string, cipher: Cipher, hashes: readonly Buffer[]): Promise<Buffer[] | undefined> {
+  const contents: Buffer[] = [];
+  let room = LINE_BYTES_MAX;
+  for (const hash of hashes) {
+    const bytes = await readPart(set, cipher, hash);
+    if (bytes === undefined || bytes.length > room) return undefined;
+    room -= bytes.length;
+    contents.push(bytes);
+  }
+  return contents;
 }

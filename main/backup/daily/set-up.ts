@@ -1,7 +1,7 @@
 /** Prepares the set that this device writes. Only this file creates a set, and only on the user's request. */
 import { createHash } from 'node:crypto';
-import { readFile, realpath } from 'node:fs/promises';
-import { basename, isAbsolute, join, relative, sep } from 'node:path';
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
 import { syncFolder, writeDurably } from '../../disk/durable.ts';
 import { t } from '../../shared/messages/backups.ts';
@@ -32,7 +32,7 @@ export async function prepareSet(
 ): Promise<Pick<BackupSettings, 'set' | 'key'> & { readonly isNew: boolean }> {
   const { dir, owner, names, present } = choice;
   try {
-    await checkFolder(choice);
+    await prepareFolder(choice);
     if (!choice.isChosen && (await markerOf(join(dir, present?.set ?? '')))?.owner !== owner)
       throw new ApiError('BAD_REQUEST', t.phrase('folderMissing', { dir }));
     const key = await keyFor(choice);
@@ -51,10 +51,16 @@ export async function prepareSet(
   }
 }
 
-async function checkFolder({ dir, dataDir }: SetChoice): Promise<void> {
-  await requireFolder(dir);
-  const path = relative(await realpath(dataDir), await realpath(dir));
+/** Creates a new folder inside an existing one. The present folder is never created, because its drive may be missing. */
+async function prepareFolder({ dir, dataDir, present }: SetChoice): Promise<void> {
+  const isNew = dir !== present?.dir && (await stat(dir).catch(() => undefined)) === undefined;
+  const existing = isNew ? dirname(dir) : dir;
+  await requireFolder(existing);
+  const path = relative(await realpath(dataDir), await realpath(existing));
   if (path.split(sep)[0] !== '..' && !isAbsolute(path)) throw new ApiError('BAD_REQUEST', t.phrase('insideDataFolder'));
+  if (!isNew) return;
+  await makeFolder(dir);
+  await syncFolder(existing);
 }
 
 /** A new passphrase locks the same identity, so it also opens the earlier backups of the set. */

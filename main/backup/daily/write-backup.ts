@@ -1,5 +1,4 @@
 /** Writes one backup into a set: the parts that the set lacks, then the receipt, then the backup's name. */
-import { createHash } from 'node:crypto';
 import { open, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { ExportOutcome } from '../../../p2p/index.ts';
@@ -7,11 +6,12 @@ import type { LastBackup } from '../../contract/index.ts';
 import { syncFolder, writeDurably } from '../../disk/durable.ts';
 import { hashOfFile } from '../../disk/local-file.ts';
 import type { Engine } from '../../engine/engine.ts';
+import { sha256 } from '../../files/parts.ts';
 import { partNameOf } from '../../formats/manifest.ts';
 import { exportLines } from '../transfer-export.ts';
 import { backupsIn, makeFolder, type Receipt } from './backup-set.ts';
 import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, receiptPath, stemOf } from './layout.ts';
-import { readPart, storedPartLine } from './stored-parts.ts';
+import { readPart, storedKeyLine, storedPartLine } from './stored-parts.ts';
 import { temporaryIn, writeVerified, type Writing } from './verified-file.ts';
 
 /** Lines are joined up to this length, because each write has a fixed cost. */
@@ -39,12 +39,12 @@ export async function writeBackup(order: BackupOrder): Promise<LastBackup> {
   const list = await open(listPath, 'wx', 0o600);
   const lines = new BackupLines(order, list);
   try {
-    const { bytes } = await writeVerified(file, lines.chunks(), order, async ({ sha256 }) => {
+    const { bytes } = await writeVerified(file, lines.chunks(), order, async (verified) => {
       await lines.sync();
       await list.close();
       const contentsSha256 = await hashOfFile(listPath, signal);
       await rename(listPath, partListPath(set, stem));
-      const receipt: Receipt = { at, complete: lines.gaps.complete, sha256, contentsSha256 };
+      const receipt: Receipt = { at, complete: lines.gaps.complete, sha256: verified.sha256, contentsSha256 };
       await writeDurably(receiptPath(set, stem), `${JSON.stringify(receipt)}\n`);
     });
     await syncFolder(set);
@@ -95,6 +95,7 @@ class BackupLines {
       isReachable: true,
       onStale: ({ away = [] }) => (this.#away = away),
       partLine: (key, read) => this.#partLine(key, read),
+      keyLine: (bucket, key, found) => this.#keyLine(bucket, key, found),
     })) {
       signal.throwIfAborted();
       if (line.kind === 'key') onKey();
@@ -115,21 +116,37 @@ class BackupLines {
 
   /** A part is fetched from the team only if the set has no intact copy. */
   async #partLine(key: string, read: () => Promise<ExportOutcome | undefined>): Promise<string | undefined> {
-    const { set, cipher } = this.#order;
     const hash = partNameOf(key)?.hash;
     if (hash === undefined) return undefined;
-    const name = cipher.partName(hash);
-    if ((await readPart(set, cipher, hash)) === undefined) {
-      const isPart = (value: Uint8Array): boolean => createHash('sha256').update(value).digest().equals(hash);
-      const bytes = (await read())?.siblings.find(({ value }) => value !== undefined && isPart(value))?.value;
+    if (!(await this.#has(hash))) {
+      const bytes = (await read())?.siblings.find(({ value }) => value && sha256(value).equals(hash))?.value;
       if (bytes === undefined) return undefined;
-      await this.#store(partPath(set, name), bytes);
+      await this.#store(hash, bytes);
     }
-    await this.#list.appendFile(`${name}\n`);
-    return storedPartLine(key, name);
+    return storedPartLine(key, await this.#listed(hash));
   }
 
-  async #store(path: string, bytes: Uint8Array): Promise<void> {
+  #keyLine(bucket: string, key: string, found: ExportOutcome): Promise<string> {
+    return storedKeyLine(bucket, key, found, async (bytes) => {
+      const hash = sha256(bytes);
+      if (!(await this.#has(hash))) await this.#store(hash, bytes);
+      return { hash, name: await this.#listed(hash) };
+    });
+  }
+
+  async #has(hash: Buffer): Promise<boolean> {
+    return (await readPart(this.#order.set, this.#order.cipher, hash)) !== undefined;
+  }
+
+  /** Adds a part to the backup's list, and returns its name. */
+  async #listed(hash: Buffer): Promise<string> {
+    const name = this.#order.cipher.partName(hash);
+    await this.#list.appendFile(`${name}\n`);
+    return name;
+  }
+
+  async #store(hash: Buffer, bytes: Uint8Array): Promise<void> {
+    const path = partPath(this.#order.set, this.#order.cipher.partName(hash));
     const folder = dirname(path);
     if (!this.#folders.has(folder)) {
       await makeFolder(dirname(folder));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import files, { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join } from 'node:path';
@@ -9,7 +10,7 @@ import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { Decrypter } from 'age-encryption';
 import { DailyBackups } from '../../../../../main/backup/daily/daily-backups.ts';
-import type { BackupState, LastBackup } from '../../../../../main/contract/index.ts';
+import type { BackupState, ImportReport, LastBackup } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/device/options.ts';
 import type { Engine } from '../../../../../main/engine/engine.ts';
 import { startMember } from '../../../../../main/member/member.ts';
@@ -267,4 +268,77 @@ test('BK-187 a restarted member catches up, and marks a backup without the other
 
   world.teamId = 'another';
   assert.deepEqual([second.state().last, second.summary()?.problem], [null, 'failed']);
+});
+
+for (const passphrase of [undefined, PASSPHRASE])
+  test(`BK-230 a picture is stored once, ${passphrase ? 'with' : 'without'} a passphrase`, async (context) => {
+    const old = await backedUp(context, { passphrase });
+    const key = '/v1/buckets/notes/keys/Gr%C3%BCn%22.png';
+    const pictures = [randomBytes(1024 * 1024), randomBytes(100_000), randomBytes(100)];
+    for (const picture of pictures) await old.http('PUT', key, picture, { 'content-type': 'image/png' });
+    const first = await old.backUp();
+    const second = await old.backUp();
+    assert.ok(first.bytes + second.bytes < 10_000);
+    assert.equal((await partsOf(second)).length, 2);
+
+    const fresh = await newTeam(context);
+    await fresh.cli(['import', first.file], passphrase);
+    const valuesAt = async ({ http }: typeof fresh): Promise<readonly string[]> => {
+      const { siblings } = (await http('GET', key, undefined, { accept: 'application/json' })).json();
+      return siblings.map(({ value, contentType }: Record<string, string>) => `${contentType} ${value}`).sort();
+    };
+    assert.equal((await valuesAt(fresh)).length, 3);
+    assert.deepEqual(await valuesAt(fresh), await valuesAt(old));
+  });
+
+test('BK-230 a stored picture is repaired, and stays while a backup names it; notes stay in the lines', async (context) => {
+  const team = await backedUp(context, { keep: 2 });
+  const key = '/v1/buckets/notes/keys/quince.png';
+  await team.http('PUT', '/v1/buckets/notes/keys/Long.md', 'Quince jelly. '.repeat(10_000));
+  await team.http('PUT', key, randomBytes(100_000));
+  const first = await team.backUp();
+  const [part = '', ...others] = await partsOf(first);
+  assert.deepEqual(others, []);
+  const lines = await readFile(first.file);
+  const plain = await team.http('POST', '/v1/import?dryRun=true', lines, { 'content-type': 'application/x-ndjson' });
+  assert.match(plain.json().failed[0].error.message, /in the backup folder/);
+
+  const restore = async (): Promise<ImportReport> =>
+    (await team.send('POST', '/v1/backups/restore', { file: first.file, dryRun: true })).json();
+  await writeFile(part, 'damaged');
+  const { present, failures } = await restore();
+  assert.deepEqual([present, failures], [2, 1]);
+  await team.backUp();
+  const { context: seen } = (await team.http('GET', key, undefined, { accept: 'application/json' })).json();
+  await team.http('DELETE', key, undefined, { 'x-causal-context': seen });
+  await rm(join(dirname(first.file), 'index', basename(first.file).replace('.jsonl', '.contents')));
+  await team.backUp();
+  assert.equal((await restore()).failures, 0);
+  await team.send('PUT', '/v1/backups', { keep: 1 });
+  assert.deepEqual(await partsOf(await team.backUp()), []);
+});
+
+test('BK-231 setup creates a new folder inside an existing one', async (context) => {
+  const [team, drive] = [await newTeam(context), await folder(context)];
+  for (const dir of [join(drive, 'unplugged', 'Backups'), join(team.dataDir, 'Backups')]) {
+    assert.equal((await team.send('PUT', '/v1/backups', { dir })).status, 400);
+    assert.ok(!existsSync(dir));
+  }
+  assert.equal((await team.send('PUT', '/v1/backups', { dir: join(drive, 'Backups') })).status, 200);
+  assert.equal(dirname(dirname((await team.backUp()).file)), join(drive, 'Backups'));
+});
+
+test('BK-232 the list of backups begins with the last one, also after a wrong clock', async (context) => {
+  const team = await backedUp(context);
+  const other = await newTeam(context);
+  await other.send('PUT', '/v1/backups', { dir: team.dir });
+  const { file: wrong } = await team.backUp();
+  const receipt = join(dirname(wrong), 'index', basename(wrong, 'l'));
+  await writeFile(receipt, (await readFile(receipt, 'utf8')).replace(/"at":"\d{4}/, '"at":"2400'));
+  const later = [(await team.backUp()).file, (await other.backUp()).file, (await team.backUp()).file];
+  const { backups } = (await team.http('GET', '/v1/backups/list')).json();
+  assert.deepEqual(
+    backups.map(({ file }: LastBackup) => file),
+    [wrong, ...later].toReversed(),
+  );
 });
