@@ -186,7 +186,16 @@ function schemaIn(parsed: object, key: string, dryRun: boolean): Pick<LineComman
   };
 }
 
-export function siblingJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {
+export function siblingJson({
+  value,
+  contentType,
+  dot,
+  writtenBy,
+  writtenAt,
+  writeId,
+  seen,
+  stamp,
+}: BackupSibling): object {
   return {
     ...encoded(value),
     ...(value && decodeManifest(value, contentType)?.format === 2 && { encoding: CHUNKED_ENCODING }),

@@ -1,9 +1,10 @@
 /** The extracted text of documents. A hit's line is cut from it, since the store has only the document's bytes. */
+import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { KeyName } from './protocol.ts';
 import type { Value } from './texts.ts';
 
-/** `texts` is a deflated JSON array with an item for each of the key's values. */
+/** `texts` is a deflated JSON object with the text of each document among the key's values, by `idOf`. */
 export const TEXT_TABLE = `
   CREATE TABLE texts(id INTEGER PRIMARY KEY, bucket TEXT NOT NULL, key TEXT NOT NULL, texts BLOB NOT NULL);
   CREATE INDEX texts_by_key ON texts(bucket, key);`;
@@ -23,8 +24,9 @@ export class TextTable {
   }
 
   add(id: number, { bucket, key, values }: KeyValues): void {
-    if (values.every(({ text }) => text === undefined)) return;
-    const texts = deflateRawSync(JSON.stringify(values.map(({ text }) => text)));
+    const entries = values.flatMap((value) => (value.text === undefined ? [] : [[idOf(value), value.text] as const]));
+    if (entries.length === 0) return;
+    const texts = deflateRawSync(JSON.stringify(Object.fromEntries(entries)));
     this.#sql.run('INSERT INTO texts VALUES (?, ?, ?, ?)', id, bucket, key, texts);
   }
 
@@ -32,12 +34,16 @@ export class TextTable {
     this.#sql.run('DELETE FROM texts WHERE id = ?', id);
   }
 
-  /** Adds the stored texts to a key's values. */
+  /** Adds the stored texts to a key's values, which may differ from those that were indexed. */
   valuesOf({ bucket, key, values }: KeyValues): readonly Value[] {
     const query = 'SELECT texts FROM texts WHERE bucket = ? AND key = ?';
     const [row] = this.#sql.all<{ readonly texts: Uint8Array }>(query, bucket, key);
     if (row === undefined) return values;
-    const texts = JSON.parse(inflateRawSync(row.texts).toString()) as readonly (string | null)[];
-    return values.map((value, at) => ({ ...value, text: texts[at] ?? undefined }));
+    const texts = JSON.parse(inflateRawSync(row.texts).toString()) as Readonly<Record<string, string>>;
+    return values.map((value) => ({ ...value, text: texts[idOf(value)] }));
   }
+}
+
+function idOf({ bytes }: Value): string {
+  return createHash('sha256').update(bytes).digest('base64url');
 }
