@@ -1,5 +1,6 @@
 /** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
 import { readdir, readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
 
 const IS_SOURCE = import.meta.url.endsWith('.ts');
 /** The bundle uses the window's copy of the parser and the character maps, which are 2 MB. */
@@ -9,7 +10,7 @@ const CMAPS = new URL(IS_SOURCE ? '../../node_modules/pdfjs-dist/cmaps/' : '../r
 /** The predefined encodings of Chinese, Japanese and Korean fonts. */
 class CMapReaderFactory {
   async fetch({ name }: { readonly name: string }): Promise<{ cMapData: Uint8Array; isCompressed: true }> {
-    const file = new URL(`${encodeURIComponent(name)}.bcmap`, CMAPS);
+    const file = fileURLToPath(new URL(`${encodeURIComponent(name)}.bcmap`, CMAPS));
     return { cMapData: new Uint8Array(await readFile(file)), isCompressed: true };
   }
 }
@@ -38,7 +39,7 @@ export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
 
 async function parserModule(): Promise<string> {
   if (IS_SOURCE) return 'pdfjs-dist/legacy/build/pdf.worker.mjs';
-  const name = (await readdir(ASSETS)).find((one) => one.startsWith('pdf.worker-'));
+  const name = (await readdir(fileURLToPath(ASSETS))).find((one) => one.startsWith('pdf.worker-'));
   if (name === undefined) throw new Error('The window’s PDF parser is not installed.');
   return new URL(name, ASSETS).href;
 }

@@ -17,6 +17,8 @@ import { ask, soon, startMember } from '../cluster/member-harness.ts';
 import { provideElectron } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
+import { zipWith } from '../unit/main/file-text/documents.ts';
+import { HOSTILE_PDF } from './hostile-pdf.ts';
 import { screenshot, writeNote } from './story.ts';
 
 const run = promisify(execFile);
@@ -139,6 +141,17 @@ describe('the packed app', { concurrency: false }, () => {
       await findNote(desktop);
       await copyInvite(desktop);
       await switchNames(desktop);
+    });
+  });
+
+  test('SE-40 imports a zip, and finds the words of its PDF', async () => {
+    await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
+      await makeTeam(desktop);
+      const socket = join(desktop.dataDir, 'ringleaf.sock');
+      const body = zipWith({ 'Japan.pdf': HOSTILE_PDF, 'Note.md': 'Text' });
+      assert.equal((await ask(socket, 'POST', '/v1/buckets/manuals/import', { body })).json().written, 2);
+      const search = `/v1/search?q=${encodeURIComponent('日本')}`;
+      await soon(async () => assert.equal((await ask(socket, 'GET', search)).json().hits[0]?.key, 'Japan.pdf'));
     });
   });
 
