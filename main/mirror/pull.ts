@@ -8,7 +8,8 @@ import { t } from '../shared/messages/mirror.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { perform, stage, type Staged } from './swaps.ts';
-import { encodePast, factsOf, hashOfBytes, isBehind, isVersion, originOf, seenBy, type Version } from './versions.ts';
+import { encodePast, factsOf, hashOfBytes, isBehind, isVersion, originOf, seenBy } from './versions.ts';
+import { withAllAdditions, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 export interface Pulling {
@@ -75,7 +76,7 @@ async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<
   // A move writes its new key first. Waiting once for the old key's deletion lets the file be renamed.
   if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
     throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
-  const shown = shownIn(read);
+  const shown = shownIn(await withAllAdditions(team.moves, name, read));
   if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
   const swaps: Staged[] = [];
   for (const old of entries)

@@ -21,7 +21,7 @@ import { HISTORY_KEYS } from '../engine/groups.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 import { encodePast, factsOf, hashOfBytes, hashOfChunks, holds, isBehind, isVersion } from './versions.ts';
-import { originOf, pastOf, seenBy, type Version } from './versions.ts';
+import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A file that has changed, or without `stat`, that is gone. */
@@ -127,7 +127,7 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
   const read = await readIfReachable(space, key);
   const same: Version[] = [];
   for (const version of read?.siblings.filter(isVersion) ?? [])
-    if (await holds(disk, file, version)) same.push(version);
+    if (!hasUnseenAddition(bucket, entry, version) && (await holds(disk, file, version))) same.push(version);
   const seen = seenBy(bucket, entry);
   const isReplacing = read?.siblings.some(
     (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),

@@ -3,9 +3,12 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { contextOfToken, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
+import type { KeyName } from '../contract/index.ts';
 import { decodeManifest } from '../formats/manifest.ts';
+import { hasMovements } from '../formats/movements.ts';
+import { alignedRead, marksFor, needsAligning } from '../moves/counted.ts';
 import { contextOf, covering } from '../moves/marks.ts';
-import { storedContext, withContexts } from '../moves/move-log.ts';
+import { isFollowedIn, storedContext, withContexts, type MovePorts } from '../moves/move-log.ts';
 import { isDeparture, isLive } from '../moves/writes.ts';
 import type { Entry, Origin } from './ledger.ts';
 import type { Disk } from './ports.ts';
@@ -43,6 +46,22 @@ export function seenBy(bucket: string, entry: Entry): CausalContext {
 export function isBehind(bucket: string, entry: Entry, read: ReadOutcome): boolean {
   const known = union(contextOfToken(bucket, entry.key, read.context), contextOf(read));
   return difference(withoutMarks(seenBy(bucket, entry)), known).upper.size > 0;
+}
+
+/** Whether the version includes an addition to a count that the file has not shown. */
+export function hasUnseenAddition(bucket: string, entry: Entry, { past }: Version): boolean {
+  return entry.base !== '' && hasMovements(difference(past, seenBy(bucket, entry)));
+}
+
+/** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */
+export async function withAllAdditions(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return read;
+  const siblings = (await alignedRead(ports, name, read)).siblings.map(async ({ version, ...record }) =>
+    isVersion(version)
+      ? { ...version, past: union(version.past, await marksFor(ports, name, version.past, record)) }
+      : version,
+  );
+  return { ...read, siblings: await Promise.all(siblings) };
 }
 
 /**
