@@ -25,8 +25,8 @@ const ORIGINALS = new Map([
 const REPLACED = new RegExp(`${QUOTE}(.)|[${[...ORIGINALS.keys()].join('')}]`, 'gsu');
 
 export const WINDOWS_DEVICE = /^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³]) *(?:\.|$)/i;
-/** Exports and mirrors keep their own files under such names. */
-const RESERVED = /^\.ringleaf/i;
+/** Exports, mirrors and backups keep their own files under such names. */
+const RESERVED = /^\.ringleaf|^ringleaf-backups\.json$/i;
 /** File systems allow 255 bytes. The rest is left for the suffixes of copies. */
 const NAME_BYTES_MAX = 220;
 const HASH_DIGITS = 8;

@@ -56,6 +56,8 @@ const ENTRY_ROW = 'mirror-file/1/';
 const SWAP_ROW = 'mirror-swap/1/';
 
 export class Ledger {
+  /** Set when a file gets, changes or loses its content. `advanceMarker` clears it. */
+  isAheadOfMarker = false;
   readonly #store: Pick<Store, 'meta' | 'commit'>;
   readonly #byPath = new Map<string, Entry>();
   readonly #byKey = new Map<string, readonly Entry[]>();
@@ -124,6 +126,9 @@ export class Ledger {
   }
 
   #apply({ drop = [], set = [], begun = [], ended = [], settings }: Change): void {
+    this.isAheadOfMarker ||=
+      drop.some((path) => this.at(path)?.role !== 'aside') ||
+      set.some(({ path, role, hash }) => role !== 'aside' && this.at(path)?.hash !== hash);
     for (const path of drop) this.#drop(path);
     for (const entry of set) this.#set(entry);
     for (const swap of begun) this.#swaps.set(swap.name, swap);

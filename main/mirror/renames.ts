@@ -26,7 +26,7 @@ export async function findRenames(
     for (const [trait, entry] of uniqueBy(unpaired, traitOf)) {
       const path = paths.get(trait);
       // A conflict copy that gets an ordinary name is a new file.
-      if (path !== undefined && isCopyName(path) === (entry.role === 'copy')) pairs.set(entry, path);
+      if (path !== undefined && isCopyName(path) === isCopyName(entry.path)) pairs.set(entry, path);
     }
   };
   pair(new Map([...added].map(([path, { id }]) => [path, id])), ({ id }) => id);

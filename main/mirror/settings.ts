@@ -10,6 +10,8 @@ export interface MirrorSettings {
   readonly id: string;
   /** Names the folder on disk that proves that `dir` is the folder that the rows describe. */
   readonly marker: string;
+  /** Names a file in the marker folder, which an older copy of `dir` lacks. Absent until the first change. */
+  readonly generation?: number | undefined;
   /** The keys that the mirror has deleted lately without asking. `at` is a wall time in ms. */
   readonly deleted: readonly { readonly key: string; readonly at: number }[];
 }

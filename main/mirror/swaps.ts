@@ -150,7 +150,7 @@ async function finish(space: Workspace, swaps: readonly Swap[], changes: readonl
   }
 }
 
-/** Refuses to pass through a link. */
+/** Refuses to pass through a link, or through a name that no listing has, such as Windows' `GIT~1` for `.git`. */
 async function makeParents(space: Workspace, path: string): Promise<void> {
   const folder = parentOf(path);
   if (folder === '') return;
@@ -162,7 +162,9 @@ async function makeParents(space: Workspace, path: string): Promise<void> {
     // The scan starts watching the new folder.
     space.tree.touch(folder);
   }
-  if (stat?.kind !== 'folder') throw new ApiError('BAD_REQUEST', t.phrase('notAFolder', { dir: folder }));
+  if (stat?.kind === 'folder' && space.tree.found.has(folder)) return;
+  space.tree.touch(folder);
+  throw new ApiError('BAD_REQUEST', t.phrase('notAFolder', { dir: folder }));
 }
 
 async function look({ disk, tree }: Workspace, path: string): Promise<Stat | undefined> {

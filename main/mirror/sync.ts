@@ -14,7 +14,7 @@ import { t } from '../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent } from './deletions.ts';
 import { Ledger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
-import { isCopyName, isTemporary, Names, OWN_FOLDER } from './names.ts';
+import { isCopyName, isTemporary, nameOf, Names } from './names.ts';
 import type { SyncPorts } from './ports.ts';
 import { describe, Failures } from './problems.ts';
 import { pull } from './pull.ts';
@@ -24,7 +24,7 @@ import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged } from './swaps.ts';
 import { Tree, type Found } from './tree.ts';
 import { hashOfChunks } from './versions.ts';
-import { hasMarker, makeMarker, markerPath, type Workspace } from './workspace.ts';
+import { advanceMarker, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
 
 /** A save or a rename has ended when nothing has changed for this long. */
 export const SETTLE_MS = 1_000;
@@ -49,6 +49,8 @@ export class Sync {
   #isLoaded = false;
   #mayHaveStaged = true;
   #question: { readonly reason: MirrorQuestion['reason']; readonly paths: readonly string[] } | undefined;
+  /** The root's stamp when the files of a folder without its marker were last examined. */
+  #rootStamp: string | undefined;
   #approved = new Set<string>();
   /** Files that stay out of the team as long as they have their name. */
   #skipped = new Map<string, ApiError>();
@@ -155,6 +157,8 @@ export class Sync {
     const { isSettling } = this;
     await this.#watchAsides();
     this.#isSettling = isSettling;
+    // Saves are also stored from a full or read-only disk. The next pass tries again.
+    await advanceMarker(space).catch(() => undefined);
     for (const path of unstored.all.keys()) {
       const entry = ledger.at(path);
       if (entry === undefined ? !tree.found.has(path) : this.#isInStep(entry)) unstored.delete(path);
@@ -170,21 +174,24 @@ export class Sync {
     const { reason, paths } = this.#question;
     const named = new Set(paths);
     const drop: string[] = [];
-    let { marker } = ledger.settings;
+    let { marker, generation } = ledger.settings;
     const isOtherFolder = !(await hasMarker(space));
     if (isOtherFolder !== (reason === 'folder-missing'))
       throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
     if (answer === 'restore') await undeleteRecent(space);
     // With the old marker, the old disk could return and pass its outdated files off as saves.
-    if (isOtherFolder) await makeMarker(disk, (marker = space.newId()));
-    for (const { path, stamp, role } of ledger.entries) {
+    if (isOtherFolder) {
+      [marker, generation] = [space.newId(), undefined];
+      await makeMarker(disk, marker);
+    }
+    for (const { path, stamp } of ledger.entries) {
       if (!isOtherFolder && !named.has(path)) continue;
       const stat = await disk.stat(path);
       const isGone = stat?.kind !== 'file';
-      if (isGone ? answer === 'restore' || role === 'aside' : isOtherFolder && stat.stamp !== stamp) drop.push(path);
+      if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp) drop.push(path);
     }
     const ended = isOtherFolder ? ledger.swaps : [];
-    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, deleted: [] } });
+    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, deleted: [] } });
     [this.#question, this.#approved] = [undefined, answer === 'delete' ? named : new Set()];
     this.diskChanged();
     this.teamChanged();
@@ -203,7 +210,7 @@ export class Sync {
       await removeStaged(space);
       for (const { path, role, hash } of ledger.entries)
         if (role === 'aside' && (await hashOfChunks(disk.read(path))) === hash) await disk.remove(path);
-      if (await disk.removeFolder(markerPath(ledger.settings.marker))) await disk.removeFolder(OWN_FOLDER);
+      await removeMarker(space);
     } catch {
       // The mirror has ended even if its folder is read-only.
     }
@@ -224,10 +231,15 @@ export class Sync {
     }
   }
 
-  #pauseWithoutMarker(): number {
-    const { ledger, tree, nowMs } = this.#space;
-    const paths = ledger.entries.filter(({ role }) => role !== 'aside').map(({ path }) => path);
-    this.#question = { reason: 'folder-missing', paths };
+  async #pauseWithoutMarker(): Promise<number> {
+    const { disk, ledger, tree, nowMs } = this.#space;
+    const root = await disk.stat('');
+    if (this.#question?.reason !== 'folder-missing' || root?.stamp !== this.#rootStamp) {
+      const paths: string[] = [];
+      for (const { path, role } of ledger.entries)
+        if (role !== 'aside' && (root === undefined || (await disk.stat(path))?.kind !== 'file')) paths.push(path);
+      [this.#question, this.#rootStamp] = [{ reason: 'folder-missing', paths }, root?.stamp];
+    }
     this.#missedMs.clear();
     tree.touch();
     return nowMs() + MARKER_POLL_MS;
@@ -242,7 +254,7 @@ export class Sync {
     this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
     const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? nowMs();
     const [reserved, waiting, changes] = [new Set<string>(), new Set<Entry>(), [] as Change[]];
-    for (const [entry, path] of await findRenames(space, missing, this.#added())) {
+    for (const [entry, path] of await findRenames(space, missing, this.#added(missing))) {
       const change = entry.pending === undefined ? renamed(space, this.#currentNames(), entry, path) : {};
       if (change === undefined) continue;
       if (entry.pending === undefined && this.#hasLasted(missedMs(entry), SETTLE_MS)) changes.push(change);
@@ -394,11 +406,14 @@ export class Sync {
     return ledger.entries.filter(({ path, role }) => role !== 'aside' && tree.isGone(path));
   }
 
-  #added(): ReadonlyMap<string, Found> {
+  /** A temporary name counts only if a missing file has it too, as when the folder of such a key is renamed. */
+  #added(missing: readonly Entry[]): ReadonlyMap<string, Found> {
     const { ledger, tree } = this.#space;
+    const names = new Set(missing.map(({ path }) => nameOf(path)));
     const added = new Map<string, Found>();
     for (const [path, stat] of tree.found)
-      if (stat.kind === 'file' && ledger.at(path) === undefined && !isTemporary(path)) added.set(path, stat);
+      if (stat.kind === 'file' && ledger.at(path) === undefined && (!isTemporary(path) || names.has(nameOf(path))))
+        added.set(path, stat);
     return added;
   }
 

@@ -1,4 +1,5 @@
 /** The state that the steps of a pass share. */
+import { Readable } from 'node:stream';
 import type { Semaphore } from '../files/semaphore.ts';
 import type { Ledger } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
@@ -20,16 +21,50 @@ export interface Workspace extends SyncPorts {
   readonly changed: Set<string>;
 }
 
+/** Keeps `git add` and `git clean` away from the marker folder. */
+const GIT_IGNORE = '.gitignore';
+const GENERATION = 'at-';
+
 export function markerPath(marker: string): string {
   return `${OWN_FOLDER}/${marker}`;
 }
 
+/** False also for a copy of the folder that is older than the mirror's last change. */
 export async function hasMarker({ disk, ledger }: Workspace): Promise<boolean> {
-  return (await disk.stat(markerPath(ledger.settings.marker)))?.kind === 'folder';
+  const { marker, generation } = ledger.settings;
+  return (
+    (await disk.stat(generation === undefined ? markerPath(marker) : generationPath(marker, generation))) !== undefined
+  );
 }
 
 /** Creates the root, if its parent exists, and a marker in it. */
 export async function makeMarker(disk: SyncPorts['disk'], marker: string): Promise<void> {
   for (const path of ['', OWN_FOLDER, markerPath(marker)]) await disk.makeFolder(path);
+  await disk.create(`${markerPath(marker)}/${GIT_IGNORE}`, Readable.from([Buffer.from('*\n')]), undefined);
   for (const path of [OWN_FOLDER, '']) await disk.syncFolder(path);
+}
+
+/** Outdates all earlier copies of the folder, whose old files would otherwise pass for saves and deletions. */
+export async function advanceMarker(space: Workspace): Promise<void> {
+  const { disk, ledger } = space;
+  if (!ledger.isAheadOfMarker || !(await hasMarker(space))) return;
+  const { marker, generation = 0 } = ledger.settings;
+  const next = generationPath(marker, generation + 1);
+  if ((await disk.stat(next)) === undefined) await disk.create(next, Readable.from([]), undefined);
+  await disk.syncFolder(markerPath(marker));
+  await ledger.commit({ settings: { ...ledger.settings, generation: generation + 1 } });
+  ledger.isAheadOfMarker = false;
+  await disk.remove(generationPath(marker, generation));
+}
+
+/** The marker folder stays if it still has a replaced file. */
+export async function removeMarker({ disk, ledger }: Workspace): Promise<void> {
+  const folder = markerPath(ledger.settings.marker);
+  for (const name of await disk.list(folder))
+    if (name === GIT_IGNORE || name.startsWith(GENERATION)) await disk.remove(`${folder}/${name}`);
+  if (await disk.removeFolder(folder)) await disk.removeFolder(OWN_FOLDER);
+}
+
+function generationPath(marker: string, generation: number): string {
+  return `${markerPath(marker)}/${GENERATION}${generation}`;
 }

@@ -1,6 +1,6 @@
 /** A mirror on a real disk, in a team of two. The bucket has one copy of each key, so Anna lacks about half of them. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -123,6 +123,12 @@ test('MI-24 after kill -9 in the middle of a pass, every file is stored once and
       MANY.map(() => 1),
     );
   });
+});
+
+test('MI-67 git neither lists nor cleans the marker folder', TIMEOUT, async () => {
+  const git = (...words: readonly string[]): string => execFileSync('git', words, { cwd: root, encoding: 'utf8' });
+  git('init', '--quiet');
+  assert.doesNotMatch(git('status', '--short') + git('clean', '-d', '--dry-run'), /ringleaf/);
 });
 
 test('MI-25 the command reports a pause and answers it, and --stop leaves the files', TIMEOUT, async () => {

@@ -147,7 +147,7 @@ async function runSeed(seed: number): Promise<void> {
   assert.deepEqual(onDisk.sort(), inTeam.sort(), state);
   assert.ok(!Object.keys(keys).some(isCopyName), state);
   assert.deepEqual(
-    [...disk.nodes.keys()].filter((path) => path.startsWith('.ringleaf-mirror/marker/')),
+    [...disk.nodes.keys()].filter((path) => /^\.ringleaf-mirror\/marker\/(?:new|old)-/.test(path)),
     [],
   );
 }

@@ -74,7 +74,7 @@
           {#if question.files > 0}<p class="quiet">{examplesText(question)}</p>{/if}
           <div class="answers">
             <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
-              {t('restore')}
+              {t(question.files > 0 ? 'restore' : 'resume')}
             </Button>
             {#if question.files > 0}
               <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>{t('delete')}</Button>

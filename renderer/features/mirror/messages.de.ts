@@ -47,6 +47,7 @@ export default {
     examplesAndMore: 'Es fehlen: { $names } und { $count } weitere',
     decide: 'Entscheiden…',
     restore: 'Dateien zurückholen',
+    resume: 'Mit diesem Ordner fortfahren',
     delete: 'Auch im Team löschen',
     failedBanner: '„{ $folder }“ ist nicht mit { $dir } abgeglichen.',
     show: 'Anzeigen',

@@ -44,6 +44,7 @@ export const t = translator('mirrorWindow', {
   examplesAndMore: 'Missing: { $names } and { $count } more',
   decide: 'Decide…',
   restore: 'Bring the files back',
+  resume: 'Continue with this folder',
   delete: 'Delete in the team too',
   failedBanner: '“{ $folder }” is not in step with { $dir }.',
   show: 'Show',
