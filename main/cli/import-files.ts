@@ -54,6 +54,7 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
     const unnamed = Object.values(leftOut.counts).reduce((sum, count) => sum + count, 0) - leftOut.files.length;
     const lines = [
       ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
+      ...(report.otherBuckets ?? []).map((bucket) => `keys also go into the bucket ${show(bucket)}`),
       ...(superseded > 0 ? [`${superseded} of the unchanged keys were edited since, and keep their edits`] : []),
       ...leftOut.files.map(({ name, reason }) => `left out: ${show(name)} (${REASONS[reason]})`),
       ...(unnamed > 0 ? [`left out: ${unnamed} more`] : []),

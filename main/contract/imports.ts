@@ -75,6 +75,8 @@ export interface FileImport {
   readonly counts: ImportCounts;
   /** The buckets whose columns are declared. */
   readonly tables: readonly string[];
+  /** The buckets that receive keys, besides `bucket` and `tables`. The export of a team names its own buckets. */
+  readonly otherBuckets?: readonly string[];
   /** The keys that were written, or that would be in a preview. */
   readonly written: number;
   /** The part of `written` that replaces another value. */
@@ -97,7 +99,7 @@ export interface FileImport {
 /** The result of importing an archive or a document. */
 export interface FileImportReport extends Pick<
   FileImport,
-  'counts' | 'tables' | 'written' | 'changed' | 'unchanged' | 'superseded' | 'failures' | 'failed'
+  'counts' | 'tables' | 'otherBuckets' | 'written' | 'changed' | 'unchanged' | 'superseded' | 'failures' | 'failed'
 > {
   /** Names the import for an undo. Absent in a dry run. */
   readonly id?: string;

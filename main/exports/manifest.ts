@@ -84,7 +84,7 @@ export type ExportManifest = v.InferOutput<typeof manifestSchema>;
 
 /** The content type that an import gives to a file that the manifest does not list. */
 export function impliedType(path: string): string {
-  return typeOfName(path, undefined) ?? DEFAULT_CONTENT_TYPE;
+  return typeOfName(path.replace(/\.markdown$/i, '.md'), undefined) ?? DEFAULT_CONTENT_TYPE;
 }
 
 /** Whether an import without a manifest might unpack or convert these files, or take them for another app's export. */

@@ -32,6 +32,7 @@ export class PlanWriter {
   /** The files that the plan needs. */
   readonly #needed: Set<string>;
   readonly #keys = new Set<string>();
+  readonly #buckets = new Set<string>();
   readonly #tables = new Set<string>();
   readonly #counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
   readonly #leftOut: LeftOutFile[] = [];
@@ -73,7 +74,8 @@ export class PlanWriter {
     }
     await syncFolder(this.#scratch.folder);
     const [total, counts, tables] = [this.#steps, this.#counts, [...this.#tables]];
-    return { app, total, counts, tables, leftOut: this.#leftOut, leftOutCounts: this.#leftOutCounts };
+    const otherBuckets = [...this.#buckets].filter((one) => one !== this.#target.bucket && !this.#tables.has(one));
+    return { app, total, counts, tables, otherBuckets, leftOut: this.#leftOut, leftOutCounts: this.#leftOutCounts };
   }
 
   async #addTable(item: TableItem): Promise<void> {
@@ -101,6 +103,7 @@ export class PlanWriter {
     const contentType = isValidType ? item.contentType : DEFAULT_CONTENT_TYPE;
     const isSibling = this.#keys.has(id);
     this.#keys.add(id);
+    this.#buckets.add(name.bucket);
     if (!isSibling) this.#counts[categoryOf(contentType)] += 1;
     this.#counts.bytes += kept.size;
     await this.#write({

@@ -35,7 +35,7 @@ export interface TableStep extends TableItem {
 }
 
 export type PlanSummary = Required<
-  Pick<FileImport, 'app' | 'total' | 'counts' | 'tables' | 'leftOut' | 'leftOutCounts'>
+  Pick<FileImport, 'app' | 'total' | 'counts' | 'tables' | 'otherBuckets' | 'leftOut' | 'leftOutCounts'>
 >;
 
 export const PLAN_FILE = 'plan.jsonl';

@@ -27,6 +27,7 @@ export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
     ...(state === 'stopped' && { stopped: true }),
     counts,
     tables,
+    otherBuckets: ended.otherBuckets ?? [],
     written,
     changed,
     unchanged,

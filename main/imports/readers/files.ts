@@ -1,6 +1,5 @@
 /** Reads any folder or archive, such as an Obsidian vault: paths become keys, and bytes stay as they are. */
-import { typeOfName } from '../../formats/name-type.ts';
-import { DEFAULT_CONTENT_TYPE } from '../../formats/values.ts';
+import { impliedType } from '../../exports/manifest.ts';
 import type { Item, Reader, SourceFile } from '../reader.ts';
 import { streamed } from '../sources/entry.ts';
 
@@ -11,6 +10,5 @@ export const filesReader: Reader = {
 };
 
 function itemOf(file: SourceFile): Item {
-  const contentType = typeOfName(file.path.replace(/\.markdown$/i, '.md'), undefined) ?? DEFAULT_CONTENT_TYPE;
-  return { kind: 'value', key: file.path, contentType, content: file };
+  return { kind: 'value', key: file.path, contentType: impliedType(file.path), content: file };
 }

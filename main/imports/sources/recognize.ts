@@ -1,5 +1,6 @@
 /** Recognizes a file by its content, because names and content types are often wrong. */
 import { constants, gunzipSync } from 'node:zlib';
+import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import { bufferSource, nameOfEntry, zipEntries, type ByteSource } from '../../formats/zip.ts';
 import { openBytes } from './disk-bytes.ts';
 
@@ -63,6 +64,6 @@ async function formatOf(source: ByteSource): Promise<Format> {
     return PACKAGE_START.test(head.toString('latin1')) ? 'other' : 'zip';
   }
   const has = (part: RegExp): boolean => names.some((name) => part.test(name));
-  if (!has(PACKAGE_PART)) return 'zip';
+  if (!has(PACKAGE_PART) || names.includes(MANIFEST_NAME)) return 'zip';
   return has(WORD_PART) && !has(WORKBOOK_PART) ? 'docx' : 'other';
 }

@@ -6,17 +6,19 @@
   import { formatSize } from '../../../ui/size.ts';
   import { t } from './messages.ts';
 
-  const TABLES_NAMED = 5;
+  const FOLDERS_NAMED = 5;
   const ICONS = { notes: FileText, pictures: Image, files: File, records: Rows3, tables: Table2 };
   const KINDS = ['notes', 'pictures', 'files', 'records', 'tables'] as const;
 
   let { of }: { of: FileImport } = $props();
   const counts = $derived({ ...of.counts, tables: of.tables.length });
   const kinds = $derived(KINDS.filter((kind) => counts[kind] > 0));
-  const tableNames = $derived.by(() => {
-    const name = of.tables.slice(0, TABLES_NAMED).map(visible).join(', ');
-    return of.tables.length > TABLES_NAMED ? t('nameAndMore', { name, count: of.tables.length - TABLES_NAMED }) : name;
-  });
+  const others = $derived(of.otherBuckets ?? []);
+
+  function namesOf(folders: readonly string[]): string {
+    const name = folders.slice(0, FOLDERS_NAMED).map(visible).join(', ');
+    return folders.length > FOLDERS_NAMED ? t('nameAndMore', { name, count: folders.length - FOLDERS_NAMED }) : name;
+  }
 </script>
 
 {#if kinds.length > 0}
@@ -28,7 +30,14 @@
     <li class="muted">{t('size', { size: formatSize(counts.bytes) })}</li>
   </ul>
   {#if counts.tables > 0}
-    <p class="muted" data-testid="import-tables">{t('tableFolders', { count: counts.tables, names: tableNames })}</p>
+    <p class="muted" data-testid="import-tables">
+      {t('tableFolders', { count: counts.tables, names: namesOf(of.tables) })}
+    </p>
+  {/if}
+  {#if others.length > 0}
+    <p class="muted" data-testid="import-other-folders">
+      {t('otherFolders', { count: others.length, names: namesOf(others) })}
+    </p>
   {/if}
 {/if}
 

@@ -96,6 +96,10 @@ export default {
       [one] Die Tabelle ist der Ordner { $names }.
      *[other] Jede Tabelle ist ein Ordner: { $names }.
     }`,
+    otherFolders: `{ $count ->
+      [one] Elemente kommen zurück in den Ordner, aus dem sie stammen: { $names }.
+     *[other] Elemente kommen zurück in die Ordner, aus denen sie stammen: { $names }.
+    }`,
     willReplace: `{ $count ->
       [one] 1 Element ersetzt ein gleichnamiges. Die frühere Version bleibt im Verlauf.
      *[other] { $count } Elemente ersetzen gleichnamige. Die früheren Versionen bleiben im Verlauf.

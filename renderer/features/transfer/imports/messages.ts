@@ -93,6 +93,10 @@ export const t = translator('importing', {
     [one] The table is the folder { $names }.
    *[other] Each table is a folder: { $names }.
   }`,
+  otherFolders: `{ $count ->
+    [one] Items go back into the folder that they came from: { $names }.
+   *[other] Items go back into the folders that they came from: { $names }.
+  }`,
   willReplace: `{ $count ->
     [one] 1 item replaces one with the same name. The earlier version stays in its history.
    *[other] { $count } items replace others with the same name. The earlier versions stay in their history.

@@ -71,6 +71,7 @@ test('EX-10 files that an import would unpack or convert get a manifest', async 
     value('Letter.docx', '', word),
     value('old.zip', '', 'application/zip'),
     value('Projects/Plan.md', ''),
+    value('Plan.markdown', '', 'application/octet-stream'),
     value(`Plan ${'a'.repeat(32)}.md`, '# Plan'),
   ]) {
     const tree = await exported([only], 'shed');

@@ -99,3 +99,13 @@ test('IM-122 no imported value gets the type of Ringleaf’s own file manifests'
   const { siblings } = await office.ada.moves.keys.read(at('attachments/A/file'));
   assert.equal(siblings[0]?.contentType, 'application/octet-stream');
 });
+
+test('IM-123 a preview names the other buckets that a team’s export writes into', async (t) => {
+  const { imports } = await setUp(t);
+  const buckets = ['b', 'stock'].map((bucket) => ({ bucket, path: bucket }));
+  const manifest = JSON.stringify({ version: 1, scope: 'team', buckets, files: [] });
+  const folder = folderWith(t, { 'b/a.md': '', 'stock/a.md': '', '.ringleaf-export.json': manifest });
+  const job = imports.create({ bucket: 'b', paths: [folder] });
+  job.preview();
+  assert.deepEqual((await job.ended()).otherBuckets, ['stock']);
+});

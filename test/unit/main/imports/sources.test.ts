@@ -120,6 +120,7 @@ test('IM-7 a spreadsheet or a backup is never taken for an archive', async () =>
     [Buffer.from('{"bucket":"b"}\n'), 'other'],
     [zip('[Content_Types].xml', 'word/document.xml'), 'docx'],
     [zip('Budget.xlsx', 'a.md'), 'zip'],
+    [zip('mimetype', '.ringleaf-export.json'), 'zip'],
     [Buffer.from('\uFEFF<?xml version="1.0"?>\n<!DOCTYPE en-export SYSTEM "x">\n<en-export a="b">'), 'enex'],
   ] as const;
   for (const [bytes, format] of cases) assert.equal(await formatOfBytes(bytes), format);
