@@ -106,18 +106,6 @@ export class UniquePaths {
     });
     return claimed.join('/');
   }
-
-  /** Frees a path that `claim` returned, and the folders that this leaves empty. */
-  release(path: string): void {
-    remove(this.#root, path.split('/'));
-  }
-}
-
-function remove(entries: Map<string, Entry>, [name = '', ...below]: readonly string[]): void {
-  const entry = entries.get(folded(name));
-  if (entry?.name !== name) return;
-  if (entry.entries !== undefined) remove(entry.entries, below);
-  if ((entry.entries?.size ?? below.length) === 0) entries.delete(folded(name));
 }
 
 function folded(name: string): string {

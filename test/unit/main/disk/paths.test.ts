@@ -44,7 +44,4 @@ test('PA-3 claimed paths differ in more than case, and no file is also a folder'
   const paths = new UniquePaths();
   const claimed = ['a.md', 'A.md', 'x', 'x/1', 'x/2', 'Y/1', 'y/1', 'y'].map((path) => paths.claim(path));
   assert.deepEqual(claimed, ['a.md', 'A (2).md', 'x', 'x (2)/1', 'x (2)/2', 'Y/1', 'y (2)/1', 'y (3)']);
-  paths.release('Y/1');
-  paths.release('x (2)/1');
-  assert.deepEqual([paths.claim('y'), paths.claim('x/2')], ['y', 'x (2)/2 (2)']);
 });
