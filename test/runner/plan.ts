@@ -55,6 +55,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/imports/imports.test.ts',
       'test/unit/main/member/own-records.test.ts',
       'test/unit/main/mirror/sync.test.ts',
+      'test/unit/main/sheets/export-memory.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
       'test/unit/p2p/ring/seed-choice.test.ts',

@@ -6,9 +6,9 @@ import { strFromU8, unzipSync } from 'fflate';
 import { TIMEOUT } from '../../../patience.ts';
 import type { ExportJob } from './export-worker.ts';
 
-const ROWS = 1_000;
-/** The notes alone would fill the heap. */
-const HEAP_MIB_MAX = 30;
+const ROWS = 2_500;
+/** The notes alone would take 76 MiB. A group of reads and its garbage take up to half of this. */
+const HEAP_MIB_MAX = 64;
 
 test('SH-20 a workbook is exported without its rows in the heap', TIMEOUT, async () => {
   const job: ExportJob = { rows: ROWS, note: 'ж'.repeat(16_000) };
