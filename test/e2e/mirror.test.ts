@@ -52,6 +52,6 @@ test('MI-30 the window starts a mirror, asks when its files are gone, and stops 
   await screenshotThemes(page, 'mirror-settings');
   await section.getByRole('button').click();
   await press('Stop');
-  await section.getByRole('button', { name: 'Keep in step with a folder' }).waitFor();
+  await section.getByRole('button', { name: 'Keep in step…' }).waitFor();
   await close(opened);
 });

@@ -25,10 +25,4 @@
     justify-items: start;
     gap: var(--space-3);
   }
-  section :global(button) {
-    max-width: 100%;
-    height: auto;
-    min-height: var(--control-height);
-    white-space: normal;
-  }
 </style>

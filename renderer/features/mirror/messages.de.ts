@@ -9,7 +9,7 @@ export default {
       'Die Notizen und Dateien liegen dann auch in einem Ordner auf diesem Computer, wo jedes Programm sie nutzen kann. Änderungen gehen in beide Richtungen.',
     joinHint: 'Dateien, die schon in diesem Ordner liegen, kommen für das ganze Team zu „{ $folder }“ hinzu.',
     diskFolder: 'Ordner auf diesem Computer',
-    open: 'Mit einem Ordner auf diesem Computer abgleichen…',
+    open: 'Abgleichen…',
     manage: 'Anzeigen oder beenden…',
     start: 'Abgleichen',
     stop: 'Beenden',

@@ -7,7 +7,7 @@ export const t = translator('mirrorWindow', {
     'Its notes and files also stay in a folder on this computer, where any program can use them. Changes go both ways.',
   joinHint: 'Files that are already in that folder are added to “{ $folder }”, for the whole team.',
   diskFolder: 'Folder on this computer',
-  open: 'Keep in step with a folder on this computer…',
+  open: 'Keep in step…',
   manage: 'Show or stop…',
   start: 'Keep in step',
   stop: 'Stop',
