@@ -1,14 +1,10 @@
 /** Imports an archived store or a daily backup on this device. The client sends no bytes and only polls for progress. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import type { ImportPart, ImportReport } from '../contract/index.ts';
-import type { Transfer } from '../engine/open-transfers.ts';
+import { withinPart, type Transfer } from '../engine/open-transfers.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
-
-/** Interval between progress reports. */
-const PART_MS = 500;
 
 export class ArchiveImport implements Transfer {
   readonly #importing: Importing;
@@ -37,10 +33,7 @@ export class ArchiveImport implements Transfer {
 
   /** @throws if reading the store fails. */
   async feed(): Promise<ImportPart> {
-    const late = new AbortController();
-    await Promise.race([this.#done, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]).finally(
-      () => late.abort(),
-    );
+    await withinPart(this.#done);
     return { report: this.#withDamaged(this.#importing.soFar()), hasRoom: false, isDone: this.#isOver };
   }
 

@@ -3,15 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { ExportPart, ImportPart, ImportReport } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
-import type { Transfer } from '../engine/open-transfers.ts';
+import { PART_MS, type Transfer } from '../engine/open-transfers.ts';
 import { ByteFeed } from '../formats/byte-feed.ts';
 import { exportLines, type ExportLine } from './transfer-export.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
 
 const PART_CHARS = 256 * 1024;
 const FEED_BYTES = 1024 * 1024;
-/** Interval between progress reports. */
-const PART_MS = 500;
 
 export class ExportTransfer implements Transfer {
   readonly #lines: AsyncGenerator<ExportLine, void>;

@@ -4,6 +4,7 @@ import { createReadStream, createWriteStream, type ReadStream } from 'node:fs';
 import { readFile, realpath, rename, rm, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { codeOf } from '../disk/local-file.ts';
 import { CliError } from './exit-codes.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
@@ -73,8 +74,4 @@ function unread(file: string, error: unknown): CliError {
 
 function causeOf(error: unknown): string {
   return CAUSES[codeOf(error)] ?? (error instanceof Error ? error.message : String(error));
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
 }

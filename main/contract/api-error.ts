@@ -84,3 +84,9 @@ export function errorBody(error: unknown): ApiErrorBody {
   if (error instanceof ApiError) return { code: error.code, message: error.message, ...error.facts };
   return { code: 'INTERNAL', message: 'Something went wrong inside this member; its log says what.' };
 }
+
+/** Like `errorBody`, with the message in translatable form. */
+export function errorWithPhrase(error: unknown): ApiErrorBody {
+  const phrase = error instanceof ApiError ? error.phrase : undefined;
+  return { ...errorBody(error), ...(phrase && { phrase }) };
+}

@@ -2,13 +2,14 @@
 import { randomBytes } from 'node:crypto';
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { codeOf } from './local-file.ts';
 
 /** Replaces a file at once or not at all. Its folder must exist. A crash can leave a file `.ringleaf-*.tmp` there. */
 export async function writeDurably(
   path: string,
   content: string | Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
 ): Promise<void> {
-  const temporary = join(dirname(path), `.ringleaf-${randomBytes(6).toString('hex')}.tmp`);
+  const temporary = temporaryIn(dirname(path));
   try {
     await writeFile(temporary, content, { flush: true, flag: 'wx' });
     await rename(temporary, path);
@@ -26,8 +27,13 @@ export async function syncFolder(path: string): Promise<void> {
   try {
     await folder.sync();
   } catch (error) {
-    if (!['EINVAL', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    if (!['EINVAL', 'ENOTSUP'].includes(codeOf(error))) throw error;
   } finally {
     await folder.close();
   }
+}
+
+/** An unused path in a folder. Backups recognize their leftovers by this form of name. */
+export function temporaryIn(folder: string): string {
+  return join(folder, `.ringleaf-${randomBytes(6).toString('hex')}.tmp`);
 }

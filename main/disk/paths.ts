@@ -1,5 +1,6 @@
 /** Maps keys to relative paths that Linux, macOS and Windows accept, and back. */
 import { createHash } from 'node:crypto';
+import { isAbsolute, relative, sep } from 'node:path';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
 import { EMPTY, isLitterName } from '../shared/litter.ts';
 
@@ -74,6 +75,12 @@ function shortened(name: string): string {
 /** The longest start of a text that fits into `bytesMax` bytes of UTF-8. */
 export function startOf(text: string, bytesMax: number): string {
   return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(bytesMax)).read);
+}
+
+/** Whether an absolute path is the folder, or lies below it. */
+export function contains(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
 interface Entry {

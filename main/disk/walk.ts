@@ -1,7 +1,7 @@
 /** Lists the files below a folder. */
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isMissing, stampOf } from './local-file.ts';
+import { isMissing } from './local-file.ts';
 
 export interface Walked {
   /** Relative, with `/` between segments, and spelled as on disk. */
@@ -10,8 +10,6 @@ export interface Walked {
   readonly kind: 'file' | 'link' | 'skipped';
   readonly size: number;
   readonly modifiedMs: number;
-  /** See `FileState.stamp`. */
-  readonly stamp: string;
 }
 
 /** The number of entries that are examined at a time. */
@@ -45,8 +43,8 @@ async function examine(
 ): Promise<Walked | string | undefined> {
   const found = await unlessMissing(lstat(join(root, path), { bigint: true }));
   if (found === undefined)
-    return path.includes('\uFFFD') ? { path, kind: 'skipped', size: 0, modifiedMs: 0, stamp: '' } : undefined;
-  const facts = { path, size: Number(found.size), modifiedMs: Number(found.mtimeMs), stamp: stampOf(found) };
+    return path.includes('\uFFFD') ? { path, kind: 'skipped', size: 0, modifiedMs: 0 } : undefined;
+  const facts = { path, size: Number(found.size), modifiedMs: Number(found.mtimeMs) };
   if (skips(path)) return { ...facts, kind: 'skipped' };
   if (found.isDirectory()) return `${path}/`;
   if (found.isSymbolicLink()) return { ...facts, kind: 'link' };

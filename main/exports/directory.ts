@@ -3,6 +3,7 @@ import { mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } fro
 import { dirname, join } from 'node:path';
 import { ApiError } from '../contract/api-error.ts';
 import { syncFolder } from '../disk/durable.ts';
+import { codeOf } from '../disk/local-file.ts';
 import { isLitter } from '../shared/litter.ts';
 import { t } from '../shared/messages/exports.ts';
 import type { ExportedFile } from './plain-export.ts';
@@ -113,8 +114,4 @@ function explained(error: unknown, dir: string): unknown {
   if (['ENOSPC', 'EDQUOT'].includes(codeOf(error))) return new ApiError('BAD_REQUEST', t.phrase('diskFull', { dir }));
   const path = 'path' in error ? String(error.path) : dir;
   return new ApiError('BAD_REQUEST', t.phrase('unwritable', { path, cause: error.message.split(',')[0] ?? '' }));
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
 }

@@ -1,7 +1,7 @@
 /** Runs the exports into directories. They continue when their window closes, and stop with the member. */
 import { randomBytes } from 'node:crypto';
 import { isAbsolute, resolve } from 'node:path';
-import { ApiError, errorBody } from '../contract/api-error.ts';
+import { ApiError, errorWithPhrase } from '../contract/api-error.ts';
 import type { FolderExport, Params } from '../contract/index.ts';
 import type { Log } from '../engine/engine.ts';
 import { WINDOW_TRANSFERS_MAX, withinPart } from '../engine/open-transfers.ts';
@@ -80,7 +80,6 @@ export class FolderExports {
 
   #failure(error: unknown): Pick<FolderExport, 'state' | 'error'> {
     if (!(error instanceof ApiError)) this.#log('error', 'An export failed.', { err: error });
-    const phrase = error instanceof ApiError ? error.phrase : undefined;
-    return { state: 'failed', error: { ...errorBody(error), ...(phrase && { phrase }) } };
+    return { state: 'failed', error: errorWithPhrase(error) };
   }
 }

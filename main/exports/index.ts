@@ -1,6 +1,6 @@
 /** Exports a bucket or the whole team as plain files. The member loads this module on first use. */
 import { ApiError } from '../contract/api-error.ts';
-import { isOwnBucket } from './manifest.ts';
+import { isOwnBucket } from '../formats/names.ts';
 import { PlainExport } from './plain-export.ts';
 import { TeamSource, type Team } from './source.ts';
 

@@ -2,12 +2,12 @@
  * The manifest of an export holds what file names cannot. It lists only the files that an import of plain files would
  * get wrong. docs/reference/exports.md describes the format.
  */
-import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import * as valid from '../columns/validation.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { isFileType } from '../formats/manifest.ts';
 import { typeOfName } from '../formats/name-type.ts';
+import { isOwnBucket } from '../formats/names.ts';
 import { bucket, contentType, integer, key, list, optional } from '../formats/schemas.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { parseRecordId } from '../shared/record-id.ts';
@@ -25,10 +25,6 @@ const NAMED_BY_ID = /[\da-f]{32}(?:_all)?\.(?:md|csv|html)$/i;
 const CONVERTED = /\.(?:docx|enex|json|xml|zip)$/i;
 /** With such a file, a zip counts as an office document. */
 const PACKAGE_PART = /^(?:\[content_types\]\.xml|_rels\/\.rels|xl\/workbook\.xml|mimetype|index\/document\.iwa)$/i;
-
-export function isOwnBucket(name: string): boolean {
-  return name.startsWith('.ringleaf-');
-}
 
 const fileSchema = v.object({
   /** From the root of the export. */
@@ -94,10 +90,6 @@ export function mayBeMistaken(paths: readonly string[], isZip: boolean): boolean
   // An import drops the folder that wraps all files of an archive.
   if (isZip && top !== undefined && paths.every((path) => path.startsWith(top))) return true;
   return has(NAMED_BY_ID) || (isZip && has(PACKAGE_PART)) || (has(CONVERTED) && !has(/\.md$/i));
-}
-
-export function hashOf(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('base64url');
 }
 
 /** Writes one line for each bucket and each file. */

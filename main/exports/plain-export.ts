@@ -10,13 +10,14 @@ import { createHash } from 'node:crypto';
 import type { ExportReport, KeyName, TableSchema } from '../contract/index.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { groupsOf } from '../engine/groups.ts';
+import { hashOfBytes } from '../formats/content-hash.ts';
 import { extensionOfType, splitExtension } from '../formats/name-type.ts';
 import { itemsIn, type ChecklistItem } from '../records/summaries.ts';
 import { essenceOf, languageOf } from '../shared/content-type.ts';
 import { idOf } from '../shared/links/resolve.ts';
 import { inChunks } from '../sheets/chunks.ts';
 import { Layout, nameOfBucket, type PlacedBucket, type PlacedKey } from './layout.ts';
-import { hashOf, impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
+import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
 import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
 
@@ -194,7 +195,7 @@ export class PlainExport {
       const hasFacts = Object.keys(facts).length > 0;
       this.#needsManifest ||= hasFacts;
       if (hasFacts || relinked !== undefined)
-        this.#listed.push({ path, ...facts, ...(relinked && { hash: hashOf(relinked.bytes) }) });
+        this.#listed.push({ path, ...facts, ...(relinked && { hash: hashOfBytes(relinked.bytes) }) });
       yield { path, modifiedMs: writtenAt, content: relinked?.bytes ?? stored };
       isExported = true;
     }
@@ -213,7 +214,7 @@ export class PlainExport {
 
   #derived(path: string, modifiedMs: number, text: string, key?: string): ExportedFile {
     const content = Buffer.from(text);
-    this.#listed.push({ path, ...(key !== undefined && { key }), role: 'derived', hash: hashOf(content) });
+    this.#listed.push({ path, ...(key !== undefined && { key }), role: 'derived', hash: hashOfBytes(content) });
     return { path, modifiedMs, content };
   }
 

@@ -14,10 +14,10 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import type { Files } from '../files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../formats/manifest.ts';
+import { isOwnBucket } from '../formats/names.ts';
 import { everyId } from '../ids/ids.ts';
 import { withCounts } from '../moves/reads.ts';
 import { hasCode } from '../shared/reads.ts';
-import { isOwnBucket } from './manifest.ts';
 
 export type Content = Uint8Array | AsyncIterable<Uint8Array>;
 

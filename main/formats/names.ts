@@ -9,6 +9,11 @@ const PLAIN = /^[\x20-\x7e]+$/;
 const CONTROL = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
 
+/** Whether the name is reserved for Ringleaf itself, also for a later release. */
+export function isOwnBucket(name: string): boolean {
+  return name.startsWith('.ringleaf-');
+}
+
 /** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);

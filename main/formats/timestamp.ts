@@ -1,4 +1,4 @@
-/** Parses a time in ISO 8601, with a precision from months to fractions of a second. */
+/** Times and days in ISO 8601. Parsing accepts a precision from months to fractions of a second. */
 
 /** An email date without the weekday, such as `2 Mar 2026 16:40`. */
 const MAIL = /^\d{1,2} [a-z]{3,9} \d{4}\b/i;
@@ -16,4 +16,9 @@ export function parseTimestamp(text: string): number {
   if (Number.isNaN(Date.parse(day)) || !new Date(day).toISOString().startsWith(day)) return NaN;
   const zone = utc !== undefined ? 'Z' : hours === undefined ? '' : `${sign === '-' ? '-' : '+'}${hours}:${minutes}`;
   return Date.parse(`${day}T${time.replace(',', '.')}${zone}`);
+}
+
+/** The day in this device's time zone. */
+export function localDay(wallMs: number): string {
+  return new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }

@@ -7,7 +7,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { ApiError, fromDiskError } from '../contract/api-error.ts';
+import { ApiError, errorWithPhrase, fromDiskError } from '../contract/api-error.ts';
 import type { FileImport, FileImportState } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
 import { Journal } from './journal.ts';
@@ -15,7 +15,7 @@ import { Plan } from './plan.ts';
 import type { ImportTeam, Pass } from './ports.ts';
 import { readInWorker } from './read-thread.ts';
 import { saveRecord, type ImportRecord } from './record.ts';
-import { errorOf, isRunning } from './report.ts';
+import { isRunning } from './report.ts';
 import { runPlan } from './run.ts';
 import { Scratch } from './scratch.ts';
 import type { Upload } from './sources/source.ts';
@@ -258,7 +258,7 @@ export class ImportJob {
   #fail(thrown: unknown): Promise<void> {
     const error = fromDiskError(thrown);
     if (!(error instanceof ApiError)) this.#team.log('error', 'An import failed.', { err: error });
-    return this.#end({ state: 'failed', error: errorOf(error) });
+    return this.#end({ state: 'failed', error: errorWithPhrase(error) });
   }
 
   async #end(change: Partial<FileImport>): Promise<void> {

@@ -9,7 +9,7 @@ import { syncFolder } from '../disk/durable.ts';
 import { stateOf } from '../disk/local-file.ts';
 import { essenceOf, isJsonType } from '../formats/charset.ts';
 import { FILE_BYTES_MAX, isFileType } from '../formats/manifest.ts';
-import { toBucket, toKey } from '../formats/names.ts';
+import { isOwnBucket, toBucket, toKey } from '../formats/names.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
 import type { Item, ReadContext, TableItem, ValueItem } from './reader.ts';
@@ -20,8 +20,6 @@ import { diskEntry, streamed, type FileEntry } from './sources/entry.ts';
 /** The number of left-out things that are named for each reason. */
 const NAMED_MAX = 100;
 const NAME_CHARS_MAX = 1_024;
-/** An imported file must not write into the product's own buckets. */
-const OWN_BUCKETS = '.ringleaf-';
 
 export class PlanWriter {
   readonly #scratch: Scratch;
@@ -121,7 +119,7 @@ export class PlanWriter {
   #nameOf({ bucket, key }: Pick<ValueItem, 'bucket' | 'key'>): KeyName | undefined {
     try {
       if (bucket === undefined) return { bucket: this.#target.bucket, key: toKey(this.#target.prefix + key) };
-      return bucket.startsWith(OWN_BUCKETS) ? undefined : { bucket: toBucket(bucket), key: toKey(key) };
+      return isOwnBucket(bucket) ? undefined : { bucket: toBucket(bucket), key: toKey(key) };
     } catch {
       return undefined;
     }

@@ -1,13 +1,12 @@
 /** The worker thread that reads the source of one import and writes its plan. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { ApiError, fromDiskError } from '../contract/api-error.ts';
+import { ApiError, errorWithPhrase, fromDiskError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/imports.ts';
 import type { PlanSummary } from './plan.ts';
 import { PlanWriter } from './plan-writer.ts';
 import type { ReadJob, ReadMessage } from './read-thread.ts';
 import type { ReadContext } from './reader.ts';
 import { readerOf } from './readers/index.ts';
-import { errorOf } from './report.ts';
 import { Scratch } from './scratch.ts';
 import { ArchiveError } from './sources/archives.ts';
 import type { FileEntry } from './sources/entry.ts';
@@ -58,6 +57,8 @@ try {
   const error = fromDiskError(thrown);
   const reason = error instanceof Error ? error.message : String(error);
   post({
-    error: errorOf(error instanceof ApiError ? error : new ApiError('BAD_REQUEST', t.phrase('notRead', { reason }))),
+    error: errorWithPhrase(
+      error instanceof ApiError ? error : new ApiError('BAD_REQUEST', t.phrase('notRead', { reason })),
+    ),
   });
 }

@@ -1,12 +1,5 @@
 /** The forms in which clients see an import. */
-import { ApiError, errorBody } from '../contract/api-error.ts';
-import type { ApiErrorBody, FileImport, FileImportReport, Phrase } from '../contract/index.ts';
-
-/** Like `errorBody`, with the message in translatable form. */
-export function errorOf(error: unknown): ApiErrorBody {
-  const phrase = error instanceof ApiError ? error.phrase : undefined;
-  return { ...errorBody(error), ...(phrase && { phrase }) };
-}
+import type { FileImport, FileImportReport, Phrase } from '../contract/index.ts';
 
 export function isRunning({ state }: FileImport): boolean {
   return state === 'reading' || state === 'importing' || state === 'undoing';

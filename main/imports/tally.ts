@@ -1,8 +1,7 @@
 /** Counts the results of a preview, a run or an undo. */
-import { ApiError, fromDiskError } from '../contract/api-error.ts';
+import { ApiError, errorWithPhrase, fromDiskError } from '../contract/api-error.ts';
 import type { ErrorCode, FileImport } from '../contract/index.ts';
 import type { Log } from '../engine/engine.ts';
-import { errorOf } from './report.ts';
 
 export type Tally = Pick<
   FileImport,
@@ -39,7 +38,7 @@ export function tallied(tally: Tally, results: readonly Result[], log: Log): Tal
   const unexpected = failed.find(({ error }) => !(error instanceof ApiError));
   if (unexpected !== undefined) log('error', 'A key could not be imported.', { err: unexpected.error });
   const failures = failed.slice(0, FAILURES_MAX - tally.failures.length).map(({ key, error }) => {
-    const { code, message, phrase } = errorOf(error);
+    const { code, message, phrase } = errorWithPhrase(error);
     return { key, code, message, ...(phrase && { phrase }) };
   });
   return {

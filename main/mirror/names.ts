@@ -2,6 +2,7 @@
 import { isLitter } from '../shared/litter.ts';
 import { keyOfPath, pathOfKey, startOf, UniquePaths } from '../disk/paths.ts';
 import { splitExtension } from '../formats/name-type.ts';
+import { folderOf } from '../shared/links/resolve.ts';
 import type { Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 
@@ -35,17 +36,12 @@ export function copyPathOf(main: string, writer: string, value: string): string 
   return `${stem} (conflict ${name === '' ? '' : `${name} `}${tag})${extension}`;
 }
 
-/** The folder of a path or key with its last `/`; empty at the top. */
-export function prefixOf(path: string): string {
-  return path.slice(0, path.lastIndexOf('/') + 1);
-}
-
 export function parentOf(path: string): string {
-  return prefixOf(path).slice(0, -1);
+  return folderOf(path).slice(0, -1);
 }
 
 export function nameOf(path: string): string {
-  return path.slice(prefixOf(path).length);
+  return path.slice(folderOf(path).length);
 }
 
 /** The keys and paths of one pass. A folder keeps the spelling that it has on each side. */
@@ -61,7 +57,7 @@ export class Names {
   constructor(entries: readonly Entry[], found: ReadonlyMap<string, Stat>) {
     for (const { path, key, role, movesTo = key } of entries) {
       if (role === 'aside') continue;
-      this.#link(prefixOf(movesTo), prefixOf(path));
+      this.#link(folderOf(movesTo), folderOf(path));
       if (!found.has(path)) this.#add(path);
     }
     for (const [path, { kind }] of found) {
@@ -75,23 +71,23 @@ export class Names {
   }
 
   keyOf(path: string): string {
-    return this.#keyPrefix(prefixOf(path)) + keyOfPath(nameOf(path));
+    return this.#keyPrefix(folderOf(path)) + keyOfPath(nameOf(path));
   }
 
   /** The key for a renamed file. A file that keeps its name keeps the last segment of its key. */
   keyAfterRename({ path: from, key }: Entry, to: string): string {
     const isSameName = nameOf(from).normalize() === nameOf(to).normalize();
-    return isSameName ? this.#keyPrefix(prefixOf(to)) + nameOf(key) : this.keyOf(to);
+    return isSameName ? this.#keyPrefix(folderOf(to)) + nameOf(key) : this.keyOf(to);
   }
 
   /** Reserves an unused path for a key. */
   claim(key: string, contentType: string): string {
-    return this.claimPath(this.#pathPrefix(prefixOf(key)) + nameOf(pathOfKey(key, contentType)));
+    return this.claimPath(this.#pathPrefix(folderOf(key)) + nameOf(pathOfKey(key, contentType)));
   }
 
   /** Reserves a path in its folder. It gets a number if the name is taken, in any letter case. */
   claimPath(path: string): string {
-    const prefix = prefixOf(path);
+    const prefix = folderOf(path);
     let taken = this.#taken.get(prefix);
     if (taken === undefined) {
       this.#taken.set(prefix, (taken = new UniquePaths()));
@@ -101,16 +97,16 @@ export class Names {
   }
 
   #add(path: string): void {
-    const names = this.#names.get(prefixOf(path)) ?? [];
+    const names = this.#names.get(folderOf(path)) ?? [];
     names.push(nameOf(path));
-    this.#names.set(prefixOf(path), names);
+    this.#names.set(folderOf(path), names);
   }
 
   #link(key: string, path: string): void {
     if (this.#paths.has(key) && this.#keys.has(path)) return;
     if (!this.#paths.has(key)) this.#paths.set(key, path);
     if (!this.#keys.has(path)) this.#keys.set(path, key);
-    this.#link(prefixOf(key.slice(0, -1)), prefixOf(path.slice(0, -1)));
+    this.#link(folderOf(key.slice(0, -1)), folderOf(path.slice(0, -1)));
   }
 
   #keyPrefix(prefix: string): string {
@@ -121,7 +117,7 @@ export class Names {
     const known = this.#paths.get(prefix);
     if (known !== undefined) return known;
     const folder = prefix.slice(0, -1);
-    const path = `${this.claimPath(this.#pathPrefix(prefixOf(folder)) + nameOf(pathOfKey(folder, '')))}/`;
+    const path = `${this.claimPath(this.#pathPrefix(folderOf(folder)) + nameOf(pathOfKey(folder, '')))}/`;
     this.#paths.set(prefix, path);
     return path;
   }

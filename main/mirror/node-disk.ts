@@ -3,7 +3,7 @@ import { constants, linkSync, lstatSync, renameSync, unlinkSync } from 'node:fs'
 import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '../disk/durable.ts';
-import { isTruncatedZip, stampOf } from '../disk/local-file.ts';
+import { codeOf, isTruncatedZip, stampOf } from '../disk/local-file.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import type { Disk } from './ports.ts';
 
@@ -95,7 +95,7 @@ function place(from: string, to: string): boolean {
 /** Returns a handler that rethrows every error without one of these codes. */
 function unless(...codes: readonly string[]): (error: unknown) => undefined {
   return (error) => {
-    if (error instanceof Error && 'code' in error && codes.includes(String(error.code))) return undefined;
+    if (codes.includes(codeOf(error))) return undefined;
     throw error;
   };
 }

@@ -1,6 +1,7 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
 import { covers, type IndexEntry, type ReadOutcome } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { hashOfBytes } from '../formats/content-hash.ts';
 import { arrivalsIn, byRank, covering, dotOf } from '../moves/marks.ts';
 import { findMove, movedTo } from '../moves/trail.ts';
 import { t as errors } from '../shared/messages/errors.ts';
@@ -8,7 +9,7 @@ import { t } from '../shared/messages/mirror.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { perform, stage, type Staged } from './swaps.ts';
-import { encodePast, factsOf, hashOfBytes, isBehind, isVersion, originOf, seenBy } from './versions.ts';
+import { encodePast, factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 

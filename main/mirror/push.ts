@@ -18,9 +18,10 @@ import { covering, dotOf, hashOf } from '../moves/marks.ts';
 import { isLive } from '../moves/writes.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../engine/groups.ts';
+import { hashOfBytes, hashOfChunks } from '../formats/content-hash.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
-import { encodePast, factsOf, hashOfBytes, hashOfChunks, holds, isBehind, isVersion } from './versions.ts';
+import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 

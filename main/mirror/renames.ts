@@ -1,12 +1,12 @@
 /** Recognizes files that were renamed on disk, and moves their keys. */
 import { HISTORY_KEYS } from '../engine/groups.ts';
+import { hashOfChunks } from '../formats/content-hash.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { hasCode } from '../shared/reads.ts';
 import type { Change, Entry } from './ledger.ts';
 import { isCopyName, type Names } from './names.ts';
 import type { Stat } from './ports.ts';
 import { arrivalAt } from './pull.ts';
-import { hashOfChunks } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A move that fails with one of these codes would fail again. */

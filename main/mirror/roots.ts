@@ -1,7 +1,8 @@
 /** Decides whether a folder may become the root of a mirror. */
 import { realpath, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { ApiError } from '../contract/api-error.ts';
+import { contains } from '../disk/paths.ts';
 import { t } from '../shared/messages/mirror.ts';
 
 /** Returns the path without links. The folder need not exist, but its parent must. @throws ApiError `BAD_REQUEST`. */
@@ -22,9 +23,4 @@ export async function requireApart(root: string, dataDir: string, others: readon
   if (overlaps(await realpath(dataDir))) throw new ApiError('BAD_REQUEST', t.phrase('dataFolder'));
   const dir = others.find(overlaps);
   if (dir !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('overlaps', { dir }));
-}
-
-function contains(folder: string, path: string): boolean {
-  const way = relative(folder, path);
-  return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }

@@ -9,6 +9,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorProblem, MirrorQuestion } from '../contract/index.ts';
 import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
 import { Semaphore } from '../files/semaphore.ts';
+import { hashOfChunks } from '../formats/content-hash.ts';
 import { splitExtension } from '../formats/name-type.ts';
 import { t } from '../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent } from './deletions.ts';
@@ -23,7 +24,6 @@ import { findRenames, moveKeys, renamed } from './renames.ts';
 import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged } from './swaps.ts';
 import { Tree, type Found } from './tree.ts';
-import { hashOfChunks } from './versions.ts';
 import { advanceMarker, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
 
 /** A save or a rename has ended when nothing has changed for this long. */

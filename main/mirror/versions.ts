@@ -1,9 +1,9 @@
 /** Compares files with the versions of a key. */
-import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { contextOfToken, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
+import { hashOfBytes, hashOfChunks } from '../formats/content-hash.ts';
 import { decodeManifest } from '../formats/manifest.ts';
 import { hasMovements } from '../formats/movements.ts';
 import { alignedRead, marksFor, needsAligning } from '../moves/counted.ts';
@@ -17,16 +17,6 @@ export type Version = ReadSibling & { readonly value: Uint8Array };
 
 export function isVersion(sibling: ReadSibling): sibling is Version {
   return isLive(sibling);
-}
-
-export function hashOfBytes(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('base64url');
-}
-
-export async function hashOfChunks(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const chunk of chunks) hash.update(chunk);
-  return hash.digest('base64url');
 }
 
 export function pastOf({ past }: Pick<Origin, 'past'>): CausalContext {

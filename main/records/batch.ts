@@ -1,7 +1,7 @@
 /** The `batch` call. Each key runs the code of its single request, on an engine that collects the commands. */
 import { Readable } from 'node:stream';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
-import { ApiError, errorBody, fromDiskError, statusOf } from '../contract/api-error.ts';
+import { ApiError, errorWithPhrase, fromDiskError, statusOf } from '../contract/api-error.ts';
 import type {
   BatchDelete,
   BatchFailure,
@@ -176,5 +176,5 @@ function toWritten(key: string, { context, acks, needed, copies, siblings, hereO
 function toFailure(key: string, thrown: unknown): BatchFailure {
   const error = fromDiskError(thrown);
   if (!(error instanceof ApiError)) throw error;
-  return { key, status: statusOf(error.code), ...errorBody(error), ...(error.phrase && { phrase: error.phrase }) };
+  return { key, status: statusOf(error.code), ...errorWithPhrase(error) };
 }

@@ -5,12 +5,6 @@ export type Repeat = NonNullable<Reminder['repeat']>;
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** The day in this device's time zone. */
-export function localDay(wallMs: number): string {
-  const at = new Date(wallMs);
-  return format(at.getFullYear(), at.getMonth() + 1, at.getDate());
-}
-
 export function daysBetween(from: string, to: string): number {
   return (Date.parse(to) - Date.parse(from)) / DAY_MS;
 }

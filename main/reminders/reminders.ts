@@ -8,8 +8,8 @@
 import { isActive, type MemberId } from '../../p2p/index.ts';
 import type { DueList, DueQuery, NewReminders, TableSchema } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
+import { localDay } from '../formats/timestamp.ts';
 import type { LinkIndex } from '../search/search.ts';
-import { localDay } from './days.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 

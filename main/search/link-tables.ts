@@ -9,8 +9,8 @@
  *
  * Links are stored as written and resolved on request, so a new key changes no other key's rows.
  */
-import { PARTS_BUCKET } from '../../p2p/index.ts';
 import type { TagCount } from '../contract/index.ts';
+import { isOwnBucket } from '../formats/names.ts';
 import { isFile } from '../shared/content-type.ts';
 import {
   attachmentsOf,
@@ -39,8 +39,6 @@ export const LINK_TABLES = `
   CREATE TABLE tags(id INTEGER, tag TEXT, written TEXT NOT NULL, PRIMARY KEY(id, tag)) WITHOUT ROWID;
   CREATE INDEX by_tag ON tags(tag);`;
 
-/** The product's own buckets have no titles, links or tags. */
-const OWN_BUCKETS = '.ringleaf-';
 const NO_LINKS: Scanned = { links: [], aliases: [], tags: [] };
 
 type Bound = readonly (string | number | null)[];
@@ -64,14 +62,14 @@ export class LinkTables {
     this.#sql = sql;
   }
 
-  /** The values of `title`, `written_at` and `is_file` for a key's row. */
+  /** The values of `title`, `written_at` and `is_file` for a key's row. The product's own buckets have no titles. */
   columnsOf({ bucket, key, values, writtenAt = 0 }: Document): Bound {
-    if (isOwn(bucket)) return [null, null, 0];
+    if (isOwnBucket(bucket)) return [null, null, 0];
     return [hashOf(bucket, titleKey(key)), values.length === 0 ? null : writtenAt, Number(holdsFile(values))];
   }
 
   add(id: number, { bucket, key }: KeyName, values: readonly Decoded[]): void {
-    if (isOwn(bucket)) return;
+    if (isOwnBucket(bucket)) return;
     const { run } = this.#sql;
     const { links, aliases, tags } = scanValues(values);
     if (links.length + aliases.length + tags.length === 0) return;
@@ -183,10 +181,6 @@ export class LinkTables {
     for (let bucket = next(); bucket !== undefined; bucket = next()) buckets.push(bucket);
     return buckets;
   }
-}
-
-function isOwn(bucket: string): boolean {
-  return bucket === PARTS_BUCKET || bucket.startsWith(OWN_BUCKETS);
 }
 
 function holdsFile(values: readonly Value[]): boolean {

@@ -1,10 +1,10 @@
 /** The extracted text of documents. A hit's line is cut from it, since the store has only the document's bytes. */
-import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { hashOfBytes } from '../formats/content-hash.ts';
 import type { KeyName } from './protocol.ts';
 import type { Value } from './texts.ts';
 
-/** `texts` is a deflated JSON object with the text of each document among the key's values, by `idOf`. */
+/** `texts` is a deflated JSON object with the text of each document among the key's values, by the hash of its bytes. */
 export const TEXT_TABLE = `
   CREATE TABLE texts(id INTEGER PRIMARY KEY, bucket TEXT NOT NULL, key TEXT NOT NULL, texts BLOB NOT NULL);
   CREATE INDEX texts_by_key ON texts(bucket, key);`;
@@ -24,7 +24,9 @@ export class TextTable {
   }
 
   add(id: number, { bucket, key, values }: KeyValues): void {
-    const entries = values.flatMap((value) => (value.text === undefined ? [] : [[idOf(value), value.text] as const]));
+    const entries = values.flatMap((value) =>
+      value.text === undefined ? [] : [[hashOfBytes(value.bytes), value.text] as const],
+    );
     if (entries.length === 0) return;
     const texts = deflateRawSync(JSON.stringify(Object.fromEntries(entries)));
     this.#sql.run('INSERT INTO texts VALUES (?, ?, ?, ?)', id, bucket, key, texts);
@@ -40,10 +42,6 @@ export class TextTable {
     const [row] = this.#sql.all<{ readonly texts: Uint8Array }>(query, bucket, key);
     if (row === undefined) return values;
     const texts = JSON.parse(inflateRawSync(row.texts).toString()) as Readonly<Record<string, string>>;
-    return values.map((value) => ({ ...value, text: texts[idOf(value)] }));
+    return values.map((value) => ({ ...value, text: texts[hashOfBytes(value.bytes)] }));
   }
-}
-
-function idOf({ bytes }: Value): string {
-  return createHash('sha256').update(bytes).digest('base64url');
 }

@@ -1,7 +1,7 @@
 /** The worker thread that parses one workbook. */
 import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
-import { ApiError, errorBody } from '../contract/api-error.ts';
+import { errorWithPhrase } from '../contract/api-error.ts';
 import type { ReadJob, ReadReply } from './workbook-thread.ts';
 import { readWorkbook } from './read-workbook.ts';
 
@@ -17,8 +17,7 @@ async function read({ bytes, sheet: wanted }: ReadJob): Promise<ReadReply> {
       batches.push(new Uint8Array(serialize(rows.slice(from, from + batchRows))).buffer);
     return { sheet, batches };
   } catch (error) {
-    const phrase = error instanceof ApiError ? error.phrase : undefined;
-    return { error: { ...errorBody(error), ...(phrase && { phrase }) } };
+    return { error: errorWithPhrase(error) };
   }
 }
 

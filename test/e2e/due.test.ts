@@ -1,7 +1,8 @@
 /** Tests the Due screen, its menu entry and its toast. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addDays, localDay } from '../../main/reminders/days.ts';
+import { localDay } from '../../main/formats/timestamp.ts';
+import { addDays } from '../../main/reminders/days.ts';
 import { soon } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { pathOf, writeInTurn } from './apart.ts';

@@ -5,7 +5,7 @@
  * events behind, further events are dropped. When it catches up, it receives one `missed` event and reloads.
  */
 import { ALL_KEYS } from '../../../p2p/index.ts';
-import { ApiError, errorBody } from '../../contract/api-error.ts';
+import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { ApiEvent, KeyName, ServerFrame } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { checkParams } from '../../formats/schemas.ts';
@@ -65,8 +65,7 @@ export function openSession(
       answer({ id, result: await dispatch.call(call, params) });
     } catch (error) {
       if (!(error instanceof ApiError)) onUnexpected(error);
-      const phrase = error instanceof ApiError ? error.phrase : undefined;
-      answer({ id, error: { ...errorBody(error), ...(phrase && { phrase }) } });
+      answer({ id, error: errorWithPhrase(error) });
     } finally {
       inFlight -= 1;
     }

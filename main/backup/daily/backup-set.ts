@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ListedBackup } from '../../contract/index.ts';
-import { isMissing } from '../../disk/local-file.ts';
+import { codeOf, isMissing } from '../../disk/local-file.ts';
 import { t } from '../../shared/messages/backups.ts';
 import {
   AGE_EXTENSION,
@@ -116,10 +116,6 @@ export async function makeFolder(path: string): Promise<void> {
   await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
     if (codeOf(error) !== 'EEXIST') throw error;
   });
-}
-
-export function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
 async function readJson<S extends v.GenericSchema>(path: string, schema: S): Promise<v.InferOutput<S> | undefined> {

@@ -1,6 +1,6 @@
 /** Backs up the team each day into a folder of this device. Runs and changes of the settings take turns. */
 import { createHash } from 'node:crypto';
-import { ApiError, errorBody } from '../../contract/api-error.ts';
+import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { BackupState, BackupSummary, LastBackup, Params } from '../../contract/index.ts';
 import { noTeam } from '../../engine/call.ts';
 import type { Engine, Log } from '../../engine/engine.ts';
@@ -70,7 +70,7 @@ export class DailyBackups {
       encrypted: key !== undefined,
       last: this.#last() ?? null,
       ...(this.#running && { running: { keys: this.#running.keys } }),
-      ...(error && { error: { ...errorBody(error), ...(error.phrase && { phrase: error.phrase }) } }),
+      ...(error && { error: errorWithPhrase(error) }),
     };
   }
 

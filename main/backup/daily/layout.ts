@@ -1,6 +1,6 @@
 /**
  * The names in a backup set, which is the folder that one device writes for one team. The command line imports this
- * file, so it has no dependencies.
+ * file, so it imports no library.
  *
  *     ringleaf-backups.json                     the marker
  *     key.age                                   with a passphrase: the age identity of all other files
@@ -10,6 +10,7 @@
  *     contents/3f/3f…[.age]                     one part of a large file, or a whole small file
  */
 import { join } from 'node:path';
+import { localDay } from '../../formats/timestamp.ts';
 
 export const SET_FORMAT = 1;
 export const SET_PREFIX = 'Ringleaf backups ';
@@ -39,10 +40,6 @@ export function backupNameOf(fileName: string): BackupName | undefined {
 
 export function stemOf(wallMs: number, sequence: number): string {
   return `ringleaf-${localDay(wallMs)}-${String(sequence).padStart(4, '0')}`;
-}
-
-export function localDay(wallMs: number): string {
-  return new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
 export function receiptPath(set: string, stem: string): string {

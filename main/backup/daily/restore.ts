@@ -2,11 +2,11 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
-import { hashOfFile } from '../../disk/local-file.ts';
+import { codeOf, hashOfFile } from '../../disk/local-file.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { LINE_BYTES_MAX } from '../backup-line.ts';
 import type { StoredRecords } from '../stored-records.ts';
-import { codeOf, markerOf, receiptOf } from './backup-set.ts';
+import { markerOf, receiptOf } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
 import { cipherOf } from './set-cipher.ts';
 import { AGE_EXTENSION, backupNameOf, KEY_FILE } from './layout.ts';

@@ -1,8 +1,8 @@
 /** Decides when a backup is due, and when the user is warned. */
 import type { ApiError } from '../../contract/api-error.ts';
 import type { BackupProblem, Phrase } from '../../contract/index.ts';
+import { localDay } from '../../formats/timestamp.ts';
 import { t } from '../../shared/messages/backups.ts';
-import { localDay } from './layout.ts';
 import type { BackupSettings } from './settings.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,9 +1,10 @@
 /** Prepares the set that this device writes. Only this file creates a set, and only on the user's request. */
 import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
 import { syncFolder, writeDurably } from '../../disk/durable.ts';
+import { contains } from '../../disk/paths.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { makeFolder, markerOf, requireFolder, setsIn, type Marker } from './backup-set.ts';
 import { KEY_FILE, MARKER_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
@@ -56,8 +57,8 @@ async function prepareFolder({ dir, dataDir, present }: SetChoice): Promise<void
   const isNew = dir !== present?.dir && (await stat(dir).catch(() => undefined)) === undefined;
   const existing = isNew ? dirname(dir) : dir;
   await requireFolder(existing);
-  const path = relative(await realpath(dataDir), await realpath(existing));
-  if (path.split(sep)[0] !== '..' && !isAbsolute(path)) throw new ApiError('BAD_REQUEST', t.phrase('insideDataFolder'));
+  if (contains(await realpath(dataDir), await realpath(existing)))
+    throw new ApiError('BAD_REQUEST', t.phrase('insideDataFolder'));
   if (!isNew) return;
   await makeFolder(dir);
   await syncFolder(existing);

@@ -1,8 +1,9 @@
 /** Writes a file that gets its name only after it was synced, read back and compared. */
-import { createHash, randomBytes, type Hash } from 'node:crypto';
+import { createHash, type Hash } from 'node:crypto';
 import { rename, rm, stat, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
+import { temporaryIn } from '../../disk/durable.ts';
 import { chunksOf } from '../../disk/local-file.ts';
 import { t } from '../../shared/messages/backups.ts';
 import type { Chunks, Cipher } from './cipher.ts';
@@ -47,11 +48,6 @@ export async function writeVerified(
     await rm(temporary, { force: true }).catch(() => undefined);
     throw error;
   }
-}
-
-/** Returns a path whose name matches `TEMPORARY_NAME`. */
-export function temporaryIn(folder: string): string {
-  return join(folder, `.ringleaf-${randomBytes(6).toString('hex')}.tmp`);
 }
 
 function notVerified(): ApiError {

@@ -3,7 +3,7 @@ import { open, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { ExportOutcome } from '../../../p2p/index.ts';
 import type { LastBackup } from '../../contract/index.ts';
-import { syncFolder, writeDurably } from '../../disk/durable.ts';
+import { syncFolder, temporaryIn, writeDurably } from '../../disk/durable.ts';
 import { hashOfFile } from '../../disk/local-file.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { sha256 } from '../../files/parts.ts';
@@ -12,7 +12,7 @@ import { exportLines } from '../transfer-export.ts';
 import { backupsIn, makeFolder, type Receipt } from './backup-set.ts';
 import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, receiptPath, stemOf } from './layout.ts';
 import { readPart, storedKeyLine, storedPartLine } from './stored-parts.ts';
-import { temporaryIn, writeVerified, type Writing } from './verified-file.ts';
+import { writeVerified, type Writing } from './verified-file.ts';
 
 /** Lines are joined up to this length, because each write has a fixed cost. */
 const CHUNK_CHARS = 256 * 1024;

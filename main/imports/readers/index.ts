@@ -8,17 +8,8 @@ import { notionReader } from './notion/reader.ts';
 import { wordReader } from './word/reader.ts';
 import { ringleafReader } from './ringleaf.ts';
 
-/** The first reader that recognizes a source reads it. */
-const READERS: readonly Reader[] = [
-  ringleafReader,
-  joplinReader,
-  notionReader,
-  keepReader,
-  evernoteReader,
-  wordReader,
-  // Plain files come last.
-  filesReader,
-];
+/** The first reader that recognizes a source reads it. Any other source is plain files. */
+const READERS: readonly Reader[] = [ringleafReader, joplinReader, notionReader, keepReader, evernoteReader, wordReader];
 
 export async function readerOf(source: Source): Promise<Reader> {
   for (const reader of READERS) if (await reader.recognizes(source)) return reader;

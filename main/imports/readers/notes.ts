@@ -1,6 +1,7 @@
 /** Helpers for readers that turn the notes of another app into Markdown. */
 import { posix } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
+import { startOf } from '../../disk/paths.ts';
 import { readText } from '../../formats/charset.ts';
 import { encodedPart, fromHere } from '../../shared/links/targets.ts';
 import { t } from '../../shared/messages/imports.ts';
@@ -80,8 +81,7 @@ export function safeTitle(title: string): string {
     .replaceAll('[', '(')
     .replaceAll(']', ')')
     .replace(/^[. ]+/, '');
-  const { read } = new TextEncoder().encodeInto(line, new Uint8Array(TITLE_BYTES_MAX));
-  return line.slice(0, read).trim() || 'Untitled';
+  return startOf(line, TITLE_BYTES_MAX).trim() || 'Untitled';
 }
 
 /** Makes keys from titles. The same claims in the same order give the same keys. */

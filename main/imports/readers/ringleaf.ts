@@ -5,12 +5,10 @@
  * and files may have been edited, added or removed since the export.
  */
 import { isUtf8 } from 'node:buffer';
-import { createHash } from 'node:crypto';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keyOfPath } from '../../disk/paths.ts';
 import {
-  hashOf,
   impliedType,
   MANIFEST_BYTES_MAX,
   MANIFEST_NAME,
@@ -19,6 +17,7 @@ import {
   type ManifestFile,
 } from '../../exports/manifest.ts';
 import { restored } from '../../exports/relink.ts';
+import { hashOfBytes, hashOfChunks } from '../../formats/content-hash.ts';
 import { languageOf } from '../../shared/content-type.ts';
 import { idOf } from '../../shared/links/resolve.ts';
 import type { Item, ReadContext, Reader, Source, SourceFile } from '../reader.ts';
@@ -106,7 +105,7 @@ async function placeAll(
     const path = file.path.slice(rootLength);
     const entry = entries.get(path);
     // A table or a task list that somebody has edited is imported as a file of its own.
-    const listed = entry?.role === 'derived' && entry.hash !== (await hashOfFile(file)) ? undefined : entry;
+    const listed = entry?.role === 'derived' && entry.hash !== (await hashOfChunks(file.chunks())) ? undefined : entry;
     const root = path.slice(0, path.indexOf('/') + 1);
     const bucket = buckets.get(root);
     const key = listed?.key ?? keyOfPath(bucket === undefined ? path : path.slice(root.length));
@@ -139,12 +138,6 @@ async function noteOf(
   const bytes = await bytesOf(file);
   if (!bytes.includes('[') || !isUtf8(bytes)) return file;
   const text = bytes.toString();
-  const original = listed?.hash === hashOf(bytes) ? restored(text, splices) : undefined;
+  const original = listed?.hash === hashOfBytes(bytes) ? restored(text, splices) : undefined;
   return original ?? links.inEditedNote(text, { ...name, path }, splices);
-}
-
-async function hashOfFile(file: SourceFile): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const chunk of file.chunks()) hash.update(chunk);
-  return hash.digest('base64url');
 }

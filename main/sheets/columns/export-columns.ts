@@ -2,6 +2,7 @@
 import { readSchema } from '../../columns/schemas.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../engine/engine.ts';
+import { localDay } from '../../formats/timestamp.ts';
 import { resolveIds } from '../../ids/ids.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
 import { typeOf } from '../../shared/fields/column-types.ts';
@@ -40,7 +41,7 @@ export class ExportColumns {
     this.#engine = engine;
     this.#read = read;
     const now = new Date();
-    const today = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+    const today = localDay(now.getTime());
     this.#formulas = compileFormulas(columns, {
       columnsOf: (bucket) => this.#schemas.get(bucket),
       linked: (id) => (this.#records.has(id) ? this.#records.get(id) : void this.#wanted.add(id)),

@@ -1,6 +1,7 @@
 /** The elements of an ENEX file, which holds the notes of one notebook with their attachments in base64. */
 import { Parser } from 'htmlparser2';
 import type { SourceFile } from '../../reader.ts';
+import { streamed } from '../../sources/entry.ts';
 import { Truncated, XmlScanner, type Tag } from './xml-scanner.ts';
 
 /** The texts of an element's descendants by their names. */
@@ -39,15 +40,11 @@ const MARKUP_START = /(?:&#?\w{0,8}|<[![A-Z]{0,7})$/;
 /** True if the root element is that of an ENEX file. */
 export async function isEnex(head: Uint8Array): Promise<boolean> {
   try {
-    return (await new XmlScanner(once(head)).nextTag()).name === ROOT;
+    return (await new XmlScanner(streamed([head])).nextTag()).name === ROOT;
   } catch (error) {
     if (error instanceof Truncated) return false;
     throw error;
   }
-}
-
-async function* once(chunk: Uint8Array): AsyncGenerator<Uint8Array, void> {
-  yield await Promise.resolve(chunk);
 }
 
 /**

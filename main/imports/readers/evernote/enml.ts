@@ -10,6 +10,7 @@ import {
   type HtmlChild,
   type HtmlNode,
 } from '../../../shared/html/tree.ts';
+import { compare } from '../app-notes.ts';
 import { dateOf, type Fields } from './enex.ts';
 import { codeText, leadingTask, taskItem, withParagraphs } from './lines.ts';
 
@@ -37,9 +38,7 @@ class Converter {
   constructor(tasks: readonly Fields[], hooks: EnmlHooks) {
     this.#hooks = hooks;
     const weightOf = (task: Fields): string => task.get('sortWeight') ?? '';
-    for (const task of tasks.toSorted(
-      (a, b) => Number(weightOf(a) > weightOf(b)) - Number(weightOf(a) < weightOf(b)),
-    )) {
+    for (const task of tasks.toSorted((a, b) => compare(weightOf(a), weightOf(b)))) {
       const id = task.get('taskGroupNoteLevelID') ?? '';
       const list = this.#groups.get(id) ?? element('ul', []);
       list.children.push(taskItem(task.get('taskStatus') === 'completed', [(task.get('title') ?? '') + dueText(task)]));

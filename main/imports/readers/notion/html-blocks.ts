@@ -1,6 +1,6 @@
 /** Rewrites the blocks of Notion's HTML as the standard elements that the converter knows. */
 import { escaped } from '../../../shared/html/escape.ts';
-import { plain, TICKED, type HtmlChild, type HtmlNode } from '../../../shared/html/tree.ts';
+import { element, plain, TICKED, written, type HtmlChild, type HtmlNode } from '../../../shared/html/tree.ts';
 import { encodedPart } from '../../../shared/links/targets.ts';
 import type { Targets } from './page.ts';
 
@@ -15,10 +15,6 @@ const HEADINGS: ReadonlyMap<string, string> = new Map([
 /** Renames the element with a formula's source, which the parser would drop. */
 export function withTex(html: string): string {
   return html.replaceAll(/<annotation encoding="application\/x-tex">([^<]*)<\/annotation>/g, `<${TEX}>$1</${TEX}>`);
-}
-
-export function element(name: string, children: readonly HtmlChild[], attributes = {}): HtmlNode {
-  return { name, attributes, children: [...children] };
 }
 
 export function has({ attributes }: HtmlNode, name: string): boolean {
@@ -70,7 +66,7 @@ function formula(node: HtmlNode): readonly HtmlChild[] | undefined {
   const tex = plain(findAll(node, ({ name }) => name === TEX)).trim();
   if (tex === '') return undefined;
   if (has(node, 'equation')) return [element('pre', [`$$\n${tex}\n$$`])];
-  return [{ ...element('span', []), markdown: `$${tex.replaceAll(/\s+/g, ' ')}$` }];
+  return [written(`$${tex.replaceAll(/\s+/g, ' ')}$`)];
 }
 
 /** Converts icons, bookmarks, tables of contents, pictures and inline databases. */
@@ -85,7 +81,7 @@ function embedded(node: HtmlNode, targets: Targets): readonly HtmlChild[] | unde
   }
   if (has(node, 'table_of_contents-link')) {
     const heading = plain(node.children).replaceAll(/\s+/g, ' ').trim();
-    return [{ ...element('span', []), markdown: `[${escaped(heading)}](#${encodedPart(heading)})` }];
+    return [written(`[${escaped(heading)}](#${encodedPart(heading)})`)];
   }
   // A picture links to itself.
   if (name === 'a' && plain(node.children).trim() === '') {
@@ -110,7 +106,7 @@ function container(node: HtmlNode, inner: (nodes: readonly HtmlChild[]) => HtmlC
   if (has(node, 'callout')) {
     const [first, ...others] = children;
     const icon = others.length > 0 && first !== undefined ? plain([first]).trim() : '';
-    const marker = { ...element('span', []), markdown: `[!note] ${icon}`.trim() };
+    const marker = written(`[!note] ${icon}`.trim());
     return element('blockquote', [element('p', [marker]), ...inner(others.length > 0 ? others : children)]);
   }
   const size = name === 'summary' ? /font-size:([\d.]+em)/.exec(attributes['style'] ?? '')?.[1] : undefined;

@@ -1,9 +1,9 @@
 /** Reads a page of the HTML export. */
 import { escaped } from '../../../shared/html/escape.ts';
 import { htmlToMarkdown, type HtmlHooks } from '../../../shared/html/to-markdown.ts';
-import { parseHtml, plain, type HtmlChild, type HtmlNode } from '../../../shared/html/tree.ts';
+import { element, parseHtml, plain, type HtmlChild, type HtmlNode } from '../../../shared/html/tree.ts';
 import { comparable } from './cells.ts';
-import { adapted, element, findAll, has, withTex } from './html-blocks.ts';
+import { adapted, findAll, has, withTex } from './html-blocks.ts';
 import { idIn, isUrl } from './layout.ts';
 import type { Grid, Page, Property, Targets } from './page.ts';
 

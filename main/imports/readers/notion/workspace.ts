@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { BUCKET_BYTES_MAX } from '../../../../p2p/bounds.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { startOf } from '../../../disk/paths.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
 import { addressTo, decoded, joined } from '../../../shared/links/targets.ts';
 import type { LeftOutItem, ReadContext, SourceFile } from '../../reader.ts';
@@ -197,8 +198,7 @@ export class Workspace {
     for (const database of tables) {
       const isShared = tables.length === 1;
       const name = `${this.#context.bucket} - ${this.notes.get(database.block.id)?.title || 'Untitled'}`;
-      const { read } = new TextEncoder().encodeInto(name.normalize('NFC'), new Uint8Array(BUCKET_NAME_BYTES));
-      if (!isShared) database.bucket = buckets.claim('', name.normalize('NFC').slice(0, read), '');
+      if (!isShared) database.bucket = buckets.claim('', startOf(name.normalize('NFC'), BUCKET_NAME_BYTES), '');
       const titles = isShared ? this.#titles : new Titles();
       for (const row of database.rows)
         database.records.set(row, {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { addDays, isDay, localDay, type Repeat } from '../../../../main/reminders/days.ts';
+import { localDay } from '../../../../main/formats/timestamp.ts';
+import { addDays, isDay, type Repeat } from '../../../../main/reminders/days.ts';
 import { MARK_DONE, UNDO_DONE } from '../../../../main/reminders/done.ts';
 
 type Dated = Parameters<typeof MARK_DONE>[0];
