@@ -25,7 +25,7 @@ const LAYERS = {
     ['disk', 'engine'],
     ['device', 'moves'],
     ['ids'],
-    ['columns', 'counts', 'files', 'search', 'team'],
+    ['access', 'columns', 'counts', 'files', 'search', 'team'],
     ['links', 'records'],
     ['history', 'reminders', 'trash'],
     ['backup', 'jobs', 'sheets', 'status'],

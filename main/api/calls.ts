@@ -1,4 +1,5 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
+import { ACCESS_CALLS } from '../access/calls.ts';
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
 import { DAILY_BACKUP_CALLS } from '../backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../columns/calls.ts';
@@ -65,6 +66,7 @@ const DECLARED = {
   ...SHEET_CALLS,
   ...IMPORT_CALLS,
   ...TEAM_CALLS,
+  ...ACCESS_CALLS,
   ...DEVICE_CALLS,
   ...STATUS_CALLS,
 };

@@ -55,6 +55,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       format: optional(v.picklist(['csv', 'xlsx', 'zip'])),
       keys: optional(v.array(key)),
       reachable: flag,
+      kept: flag,
     }),
     handle(host, { bucket, format, keys, reachable = false }) {
       const { exports } = host.transfers;

@@ -7,12 +7,14 @@ export interface BackupCalls {
    * - `format`: `zip` exports plain files. The others export the bucket's records as a spreadsheet, which `keys`
    *   selects and orders.
    * - `reachable` exports whatever can be read now, however few devices are online.
+   * - `kept` exports only the kept changes of a demoted device, and takes no other parameter.
    */
   startExport: (params: {
     readonly bucket?: string;
     readonly format?: 'csv' | 'xlsx' | 'zip';
     readonly keys?: readonly string[];
     readonly reachable?: boolean;
+    readonly kept?: boolean;
   }) => { readonly transferId: string };
   /** Returns the next chunk after at most half a second of work. A read failure ends the export. */
   nextExport: (params: { readonly transferId: string }) => ExportPart;

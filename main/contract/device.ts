@@ -13,7 +13,9 @@ export interface DeviceCalls {
   /**
    * Creates a single-use code, valid for ten minutes, that admits one phone. `host` is the local address to listen on.
    */
-  addPhone: (params: { readonly name: string; readonly host?: string }) => NewPhone;
+  addPhone: (params: PhoneChoice) => NewPhone;
+  /** Takes effect immediately, also on the phone's open pages. */
+  changePhone: (params: { readonly phoneId: string; readonly readOnly: boolean }) => Phones;
   /** Revokes the phone's key immediately. */
   removePhone: (params: { readonly phoneId: string }) => Phones;
 }
@@ -37,6 +39,12 @@ export interface AccessInfo {
 /** How to protect the key file: with a passphrase, with the system keychain, or not at all (`null`). */
 export type KeyChoice = { readonly passphrase: string | null } | { readonly keychain: true };
 
+export interface PhoneChoice {
+  readonly name: string;
+  readonly host?: string;
+  readonly readOnly?: boolean;
+}
+
 /** A phone on the local network that may use this member's window. Each phone has its own key. */
 export interface PhoneInfo {
   readonly phoneId: string;
@@ -46,6 +54,8 @@ export interface PhoneInfo {
   /** When the phone was last connected; `null` until its code is scanned. */
   readonly seenAt: string | null;
   readonly isHere: boolean;
+  /** The phone's own setting. On a reader's computer, no phone can write. */
+  readonly readOnly: boolean;
   /** When the key expires if it stays unused. Before the code is scanned, when the code expires. */
   readonly expiresAt: string;
 }
@@ -70,7 +80,9 @@ export interface NewPhone {
 export interface PhoneRegistry {
   list(): Phones;
   /** @param init `host`: one of `hosts`. @throws ApiError `NO_TEAM`, `BAD_REQUEST`, `OVERLOADED`. */
-  add(init: { readonly name: string; readonly host?: string }): Promise<NewPhone>;
+  add(init: PhoneChoice): Promise<NewPhone>;
+  /** @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
+  setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones>;
   /** Revokes the key and closes the phone's open pages. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
   remove(phoneId: string): Promise<Phones>;
   /** Subscribes to phones being added, removed, connected or disconnected. Returns a function that unsubscribes. */

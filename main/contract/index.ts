@@ -2,6 +2,7 @@
  * The member's API, shared by the desktop window (MessagePort), the browser (WebSocket), HTTP and the command line.
  * Everything is JSON. Errors are `ApiError`s with a stable code.
  */
+import type { AccessCalls } from './access.ts';
 import type { BackupCalls } from './backup.ts';
 import type { CountCalls } from './counts.ts';
 import type { DailyBackupCalls } from './daily-backups.ts';
@@ -27,6 +28,7 @@ import type { TeamCalls } from './team.ts';
 import type { TrashCalls } from './trash.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
 
+export type * from './access.ts';
 export type * from './activity.ts';
 export type * from './backup.ts';
 export type * from './closing.ts';
@@ -81,6 +83,7 @@ export type Calls = RecordCalls &
   SheetCalls &
   FileImportCalls &
   TeamCalls &
+  AccessCalls &
   DeviceCalls &
   StatusCalls;
 
@@ -125,9 +128,9 @@ export type ApiEvent =
   | { readonly type: 'local' }
   /** Items were emptied from the Trash, or the result of the `emptying` call changed. */
   | { readonly type: 'trash' }
-  /** A member joined, left, went offline or came back. */
+  /** A member joined, left, went offline or came back, or its access or this device's kept changes changed. */
   | { readonly type: 'members' }
-  /** A phone was added, removed, connected or disconnected. */
+  /** A phone was added, changed, removed, connected or disconnected. */
   | { readonly type: 'phones' }
   /** The `activity` call has new entries. Sent at most twice a second. */
   | { readonly type: 'activity' }

@@ -1,4 +1,5 @@
 /** This member's health. */
+import type { TeamAccess } from './access.ts';
 import type { ActivityPage } from './activity.ts';
 import type { Closing } from './closing.ts';
 import type { BackupSummary } from './daily-backups.ts';
@@ -35,6 +36,8 @@ export interface Status {
   /** `null` until a team was made or joined. */
   readonly team: TeamInfo | null;
   readonly membership: MembershipInfo | null;
+  /** What this device may do in its team. Without a team, access is off. */
+  readonly teamAccess: TeamAccess;
   /** Absent unless this device is a member. */
   readonly level?: LevelInfo;
   readonly counts: {

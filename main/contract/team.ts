@@ -1,4 +1,5 @@
 /** The team: its members, its ring, invites and pairing. */
+import type { Access } from './access.ts';
 import type { DialResult } from './doctor-report.ts';
 import type { Phrase } from './phrase.ts';
 
@@ -17,7 +18,8 @@ export interface TeamCalls {
   ring: (params: Record<string, never>) => RingInfo;
   /** Lists the invites created on this device, newest first. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
-  invite: (params: { readonly expiresInS?: number; readonly role?: string }) => NewInvite;
+  /** `access` defaults to `editor`. While access is off, it can only be `admin`. */
+  invite: (params: { readonly expiresInS?: number; readonly role?: string; readonly access?: Access }) => NewInvite;
   /** Revokes an invite durably. */
   withdrawInvite: (params: { readonly inviteId: string }) => readonly InviteInfo[];
   /** Decodes an invite link or code without using the network. Also works without a team. */
@@ -43,8 +45,8 @@ export interface TeamCalls {
   /** Accepts pairing requests from nearby devices for up to 10 minutes. */
   openDoor: (params: { readonly forS?: number }) => DoorInfo;
   closeDoor: (params: Record<string, never>) => DoorInfo;
-  /** Accepts or declines the pending pairing request. */
-  answerDoor: (params: { readonly member: string; readonly isWelcome: boolean }) => DoorInfo;
+  /** Accepts or declines the pending pairing request. `access` is as for `invite`. */
+  answerDoor: (params: { readonly member: string; readonly isWelcome: boolean; readonly access?: Access }) => DoorInfo;
   /** Dials `HOST:PORT` or a multiaddr, and remembers the address if it may lead to a member. */
   dial: (params: { readonly address: string }) => DialResult;
   /** Stops dialling a remembered address. */
@@ -65,6 +67,12 @@ export interface MemberInfo {
   /** Six words derived from the member's key, which people compare to verify it. */
   readonly words: readonly string[];
   readonly role: 'founder' | 'member';
+  /** `admin` for all members while access is off. */
+  readonly access: Access;
+  /** The member was made a reader, and still hands its teammates' writes to the new owners. */
+  readonly handingOver?: true;
+  /** The member that signed a removal which does not count. An administrator can repeat the removal. */
+  readonly removalAskedBy?: string;
   readonly machine: string;
   readonly zone: string | null;
   readonly weight: number;
@@ -131,6 +139,8 @@ export interface InviteInfo {
   /** ISO 8601, by this device's clock; `null` if an earlier release created the invite. */
   readonly madeAt: string | null;
   readonly expiresAt: string;
+  /** What the invite grants. */
+  readonly access: Access;
   /** `null` while the invite is open. `byName` is empty until the member's record arrives. */
   readonly used: {
     readonly by: string;
@@ -147,6 +157,8 @@ export interface NewInvite {
   readonly invite: string;
   readonly inviteId: string;
   readonly expiresAt: string;
+  /** What the invite grants. */
+  readonly access: Access;
 }
 
 /** The unverified content of an invite. Only comparing the verification words authenticates the inviter. */
@@ -157,6 +169,8 @@ export interface InviteFacts {
   readonly inviter: string;
   readonly words: readonly string[];
   readonly expiresAt: string;
+  /** What the invite grants. Absent if access was off when the invite was created. */
+  readonly access?: Access;
 }
 
 /** A nearby member that advertises pairing. These details are unverified until the users compare verification words. */

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../p2p/bounds.ts';
 import type { AccessInfo, KeyChoice, PhoneRegistry } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
-import { hexId, noParams, optional, person, title } from '../formats/schemas.ts';
+import { flag, hexId, noParams, optional, person, title } from '../formats/schemas.ts';
 import type { NameChange } from './own-names.ts';
 
 export interface DeviceHost {
@@ -62,9 +62,23 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
     handle: (host) => host.phones.list(),
   },
   addPhone: {
-    params: v.strictObject({ name: title(), host: optional(v.pipe(v.string(), v.ip('an IP address'))) }),
+    params: v.strictObject({
+      name: title(),
+      host: optional(v.pipe(v.string(), v.ip('an IP address'))),
+      readOnly: flag,
+    }),
     http: { method: 'POST', path: '/v1/phones', summary: 'Create a link that admits one phone' },
     handle: (host, phone) => host.phones.add(phone),
+  },
+  changePhone: {
+    params: v.strictObject({ phoneId: hexId(16), readOnly: v.boolean() }),
+    http: {
+      method: 'PUT',
+      path: '/v1/phones/:phoneId',
+      summary: 'Choose whether a phone may only read',
+      errors: ['NOT_FOUND'],
+    },
+    handle: (host, { phoneId, readOnly }) => host.phones.setReadOnly(phoneId, readOnly),
   },
   removePhone: {
     params: v.strictObject({ phoneId: hexId(16) }),

@@ -251,6 +251,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }:
     person: record.person ?? null,
     words: memberWords(record.member),
     role: record.member === founder ? 'founder' : 'member',
+    access: 'admin',
     machine: record.machine,
     zone: record.zone ?? null,
     weight: record.weight,
@@ -279,6 +280,7 @@ export function toInviteInfo(
     inviteId,
     madeAt: isoOrNull(madeAt),
     expiresAt: toIso(expiresAt),
+    access: 'admin',
     used: usedBy === null ? null : { ...toBy(usedBy, whoIs), at: isoOrNull(usedAt) },
     ...(tooOldAt !== undefined && { tooOldAt: toIso(tooOldAt) }),
   };

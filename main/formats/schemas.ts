@@ -1,6 +1,12 @@
 /** Valibot schemas that several features use for call parameters, and the function that applies a schema. */
 import * as v from 'valibot';
-import { ACTOR_BYTES_MAX, COPIES_MAX, MEMBER_NAME_BYTES_MAX, TOKEN_CHARS_MAX } from '../../p2p/bounds.ts';
+import {
+  ACTOR_BYTES_MAX,
+  COPIES_MAX,
+  MEMBER_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  TOKEN_CHARS_MAX,
+} from '../../p2p/bounds.ts';
 import { DEFAULT_CONFIG, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, isPersonName } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
@@ -60,6 +66,8 @@ export const title = (bytesMax = MEMBER_NAME_BYTES_MAX) =>
   );
 
 export const noParams = v.strictObject({});
+export const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
+export const access = v.picklist(['admin', 'editor', 'reader'], 'admin, editor or reader');
 export const flag = optional(v.boolean());
 export const bucket = parsed(toBucket);
 export const key = parsed(toKey);

@@ -260,7 +260,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       // An older device that pairs must get as far as joining, so that this side can show why it was refused.
       level: madeFor === undefined ? level.current() : 0,
     });
-    return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt) };
+    return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt), access: 'admin' };
   };
   const lettingIn = new PairingHost({
     host: async () => {

@@ -57,6 +57,7 @@ export function statusFrom(source: StatusSource): Status {
     access: source.access(),
     team: source.team() ?? null,
     membership: source.membership() ?? null,
+    teamAccess: { enabled: false, own: 'admin', handingOver: false, hasCopy: true, kept: 0 },
     ...levelFrom(source),
     counts: {
       keys: counts.keys,

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import {
   ADDRESS_BYTES_MAX,
   PAIRING_OPEN_MAX_MS,
-  MEMBER_BYTES_MAX,
   PARTITIONS_FOUNDED_MAX,
   TEAM_NAME_BYTES_MAX,
 } from '../../p2p/bounds.ts';
@@ -24,7 +23,19 @@ import { execute, toInviteInfo, toMemberInfo, whoIn } from '../engine/outcomes.t
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { toDialAddress } from '../formats/dial-address.ts';
 import { dialAnswerText } from '../formats/dial-messages.ts';
-import { flag, hexId, integer, noParams, optional, person, text, timeoutMs, title } from '../formats/schemas.ts';
+import {
+  access,
+  flag,
+  hexId,
+  integer,
+  memberId,
+  noParams,
+  optional,
+  person,
+  text,
+  timeoutMs,
+  title,
+} from '../formats/schemas.ts';
 import type { Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
@@ -69,7 +80,6 @@ const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
 const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
-const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
 const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
 const partitions = v.pipe(
   v.number(),
@@ -162,6 +172,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     params: v.strictObject({
       expiresInS: optional(integer(1, INVITE_EXPIRES_S_MAX)),
       role: optional(v.picklist(['member'])),
+      access: optional(access),
     }),
     http: { method: 'POST', path: '/v1/invites', summary: 'Create an invite for one device' },
     handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT }) => host.invite(expiresInS * 1_000),
@@ -251,7 +262,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host) => host.session.lettingIn.close(),
   },
   answerDoor: {
-    params: v.strictObject({ member: memberId, isWelcome: v.boolean() }),
+    params: v.strictObject({ member: memberId, isWelcome: v.boolean(), access: optional(access) }),
     http: {
       method: 'POST',
       path: '/v1/door/answer',

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { noTeam } from '../../engine/call.ts';
-import type { NewPhone, PhoneInfo, Phones } from '../../contract/index.ts';
+import type { NewPhone, PhoneChoice, PhoneInfo, Phones } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
@@ -97,17 +97,26 @@ export class OwnPhones implements PhoneRegistry {
 
   list(): Phones {
     const iso = (ms: number): string => new Date(ms).toISOString();
-    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt }): PhoneInfo => {
+    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly }): PhoneInfo => {
       const isHere = this.#open.has(phoneId);
       const seen = isHere ? this.#now() : seenAt;
-      return { phoneId, name, madeAt: iso(madeAt), seenAt: iso(seen), isHere, expiresAt: iso(seen + KEY_IDLE_MS) };
+      return {
+        phoneId,
+        name,
+        madeAt: iso(madeAt),
+        seenAt: iso(seen),
+        isHere,
+        readOnly,
+        expiresAt: iso(seen + KEY_IDLE_MS),
+      };
     });
-    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt }): PhoneInfo => ({
+    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt, readOnly }): PhoneInfo => ({
       phoneId,
       name,
       madeAt: iso(madeAt),
       seenAt: null,
       isHere: false,
+      readOnly,
       expiresAt: iso(expiresAt),
     }));
     const hosts = this.#hosts();
@@ -117,7 +126,7 @@ export class OwnPhones implements PhoneRegistry {
     return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
-  async add({ name, host }: { readonly name: string; readonly host?: string }): Promise<NewPhone> {
+  async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
     const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
@@ -125,10 +134,22 @@ export class OwnPhones implements PhoneRegistry {
       void this.#settle();
       throw error;
     });
-    const { phoneId, code, expiresAt } = this.#keys.expect(name);
+    const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
     setTimeout(() => void this.#settle().then(() => this.#notify()), CODE_LIVES_MS + 1).unref();
     this.#notify();
     return { phoneId, url: `${door.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
+  }
+
+  async setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones> {
+    if (!this.#keys.setReadOnly(phoneId, readOnly)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+    this.#notify();
+    try {
+      await this.#keep();
+    } catch (error) {
+      this.#init.log('error', 'The setting of a phone could not be saved.', { err: error });
+      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
+    }
+    return this.list();
   }
 
   async remove(phoneId: string): Promise<Phones> {

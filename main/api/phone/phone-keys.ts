@@ -23,6 +23,7 @@ const phone = v.object({
   ),
   madeAt: wallMs,
   seenAt: wallMs,
+  readOnly: v.optional(v.boolean(), false),
   /** SHA-256 of its key, hex. */
   keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
@@ -32,7 +33,7 @@ export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
 export type Phone = v.InferOutput<typeof phone>;
 
 /** A phone that has not scanned its code yet. */
-export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt'> {
+export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt' | 'readOnly'> {
   readonly codeHash: Buffer;
   readonly expiresAt: number;
 }
@@ -61,13 +62,14 @@ export class PhoneKeys {
     return this.phones.length + this.expected.length >= PHONES_MAX;
   }
 
-  expect(name: string): Expected & { readonly code: string } {
+  expect(name: string, readOnly = false): Expected & { readonly code: string } {
     const code = randomBytes(CODE_BYTES).toString('base64url');
     const madeAt = this.#now();
     const expected = {
       phoneId: randomBytes(ID_BYTES).toString('hex'),
       name,
       madeAt,
+      readOnly,
       codeHash: digest(code),
       expiresAt: madeAt + CODE_LIVES_MS,
     };
@@ -80,12 +82,12 @@ export class PhoneKeys {
     const hash = digest(code);
     const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
     if (found === undefined) return undefined;
-    const { phoneId, name, madeAt } = found;
+    const { phoneId, name, madeAt, readOnly } = found;
     const key = randomBytes(KEY_BYTES).toString('base64url');
     this.#expected = this.#expected.filter((one) => one !== found);
     this.#phones = [
       ...this.phones,
-      { phoneId, name, madeAt, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
+      { phoneId, name, madeAt, readOnly, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
     ];
     return { phoneId, key };
   }
@@ -104,9 +106,21 @@ export class PhoneKeys {
     this.#phones = this.phones.map((one) => (one.phoneId === phoneId ? { ...one, seenAt: this.#now() } : one));
   }
 
+  /** An unknown phone counts as read-only. */
+  isReadOnly(phoneId: string): boolean {
+    return this.#phones.find((one) => one.phoneId === phoneId)?.readOnly ?? true;
+  }
+
+  /** Returns false if there is no such phone. */
+  setReadOnly(phoneId: string, readOnly: boolean): boolean {
+    this.#phones = this.#phones.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
+    this.#expected = this.#expected.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
+    return this.#isListed(phoneId);
+  }
+
   /** Returns false if there is no such phone. */
   remove(phoneId: string): boolean {
-    const isThere = this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
+    const isThere = this.#isListed(phoneId);
     this.#phones = this.#phones.filter((one) => one.phoneId !== phoneId);
     this.#expected = this.#expected.filter((one) => one.phoneId !== phoneId);
     return isThere;
@@ -114,6 +128,10 @@ export class PhoneKeys {
 
   clear(): void {
     [this.#phones, this.#expected] = [[], []];
+  }
+
+  #isListed(phoneId: string): boolean {
+    return this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
   }
 }
 

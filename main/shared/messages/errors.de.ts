@@ -7,6 +7,8 @@ export default {
     noSuchPhone: 'Dieses Handy gibt es nicht.',
     phoneRemovalNotSaved:
       'Das Handy ist entfernt, aber das konnte nicht für den nächsten Start gespeichert werden. Schaffen Sie Platz auf dem Datenträger und entfernen Sie dann ein anderes Handy oder fügen Sie eines hinzu.',
+    phoneChangeNotSaved:
+      'Die Änderung gilt jetzt, wurde aber nicht für den nächsten Start gespeichert. Schaffen Sie Platz auf dem Datenträger und wiederholen Sie sie.',
     noNetworkForPhones:
       'Dieser Computer ist in keinem Netzwerk, das ein Handy mitbenutzen kann. Verbinden Sie ihn mit dem Netzwerk des Handys.',
     cannotListenForPhones: 'Unter { $host } können keine Verbindungen angenommen werden: { $why }',

@@ -9,6 +9,8 @@ export const t = translator('memberErrors', {
   noSuchPhone: 'There is no such phone.',
   phoneRemovalNotSaved:
     'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+  phoneChangeNotSaved:
+    'The change applies now, but the disk did not keep it for the next start. Make room on it, then repeat the change.',
   noNetworkForPhones:
     'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
   cannotListenForPhones: 'Nothing can listen at { $host }: { $why }',

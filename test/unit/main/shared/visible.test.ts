@@ -122,6 +122,7 @@ test('WN-11 display names in responses are escaped, keys are not', () => {
 
   const invite = {
     inviteId: '',
+    access: 'admin' as const,
     madeAt: '',
     expiresAt: '',
     used: { by: 'm', byName: hostile, byPerson: hostile, at: '' },

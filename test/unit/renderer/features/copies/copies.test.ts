@@ -13,6 +13,7 @@ const info = (memberId: string, over: Partial<MemberInfo> = {}): MemberInfo => (
   person: null,
   words: [],
   role: 'member',
+  access: 'admin',
   machine: memberId,
   zone: null,
   weight: 1,

@@ -57,6 +57,7 @@ test('WN-22 invalid input shows an error message', async () => {
 
 const infoOf = (inviteId: string, by?: string): InviteInfo => ({
   inviteId,
+  access: 'admin' as const,
   madeAt: '',
   expiresAt: '',
   used: by === undefined ? null : { by, byName: by, byPerson: null, at: '' },

@@ -1,0 +1,45 @@
+/** Administrators, editors and readers, and the changes that a demoted device keeps. */
+import type { MemberInfo } from './team.ts';
+
+/** An `editor` changes records. An `admin` also admits, removes, grants and changes bucket settings. */
+export type Access = 'admin' | 'editor' | 'reader';
+
+export interface AccessCalls {
+  teamAccess: (params: Record<string, never>) => TeamAccess;
+  /** Makes this device the administrator and all others editors. Idempotent, and cannot be undone. */
+  enableAccess: (params: { readonly enabled: true }) => TeamAccess;
+  /** Grants a member its access. `force` makes it a reader without a handover, or ends the open handover. */
+  setAccess: (params: { readonly memberId: string; readonly access: Access; readonly force?: boolean }) => MemberInfo;
+  /** Lists the changes that this device made before it heard of its demotion, and that the team lacks. */
+  keptChanges: (params: Record<string, never>) => KeptChanges;
+  /** Deletes the kept changes permanently. */
+  discardKept: (params: Record<string, never>) => { readonly discarded: number };
+}
+
+/** This device's access. */
+export interface TeamAccess {
+  /** While false, every member is an administrator. */
+  readonly enabled: boolean;
+  /** `reader` also if the caller is a read-only phone. */
+  readonly own: Access;
+  /** This device was made a reader, and still hands its teammates' writes to the new owners. */
+  readonly handingOver: boolean;
+  /** False while a reader fetches its first copy of all keys. */
+  readonly hasCopy: boolean;
+  /** The number of keys with kept changes. */
+  readonly kept: number;
+}
+
+export interface KeptChanges {
+  /** The first 1,000 changes, by bucket and key. */
+  readonly changes: readonly KeptChange[];
+  readonly count: number;
+}
+
+export interface KeptChange {
+  readonly bucket: string;
+  readonly key: string;
+  readonly deleted: boolean;
+  /** ISO 8601. */
+  readonly writtenAt: string;
+}
