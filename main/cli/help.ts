@@ -178,6 +178,13 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   repair: { words: '[BUCKET]', does: 'compare all copies now', options: ['bucket'] },
   doctor: { words: '', does: 'say why it does not sync, and what to do' },
   dial: { words: 'HOST:PORT', does: 'connect to a device by its address', options: ['forget'] },
+  relay: {
+    words: '[on|off] [ADDRESS]',
+    does: 'relay for members in other networks',
+    more: `  ringleaf relay              show whether this device relays, and its port
+  ringleaf relay on ADDRESS   relay; ADDRESS is the public HOST or HOST:PORT, and "" clears it
+  ringleaf relay off          stop relaying`,
+  },
   backups: {
     words: '[ACTION] [DIR]',
     does: 'show, set up, run or list daily backups',
@@ -297,6 +304,8 @@ const START = `ringleaf start [options]: run a member in the foreground
   --join INVITE        join a team
   --listen MULTIADDR   listen here; repeatable
   --peer MULTIADDR     dial this address too; repeatable
+  --relay              relay for members that cannot reach each other
+  --announce MULTIADDR name this public address too, such as /dns4/HOST/tcp/PORT; repeatable
   --no-mdns, --no-dht  do not search for members in this way
   --http HOST:PORT     serve HTTP; port 0 picks a free one
   --phones HOST:PORT   where phones come in, once somebody has added one in the window

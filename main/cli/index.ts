@@ -76,6 +76,7 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   repair: async () => (await team()).repair,
   doctor: async () => (await finding()).doctor,
   dial: async () => (await finding()).dial,
+  relay: async () => (await import('./relay-command.ts')).relay,
 };
 
 /** The options that are sent as headers, by header name. */

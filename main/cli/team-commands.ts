@@ -168,7 +168,7 @@ export function members(call: Invocation): Promise<ExitCode> {
           all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
         )
       : table(
-          ['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'member'],
+          ['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'connection', 'member'],
           all.map((one) => [
             nameOf(one),
             one.person,
@@ -177,10 +177,16 @@ export function members(call: Invocation): Promise<ExitCode> {
             one.liveness,
             one.partitionsOwned,
             one.hintsFor,
+            connectionOf(one, all),
             one.memberId,
           ]),
         ),
   );
+}
+
+function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): string | null {
+  if (connection?.kind !== 'relayed') return connection?.kind ?? null;
+  return `through ${all.find(({ memberId }) => memberId === connection.via)?.name ?? connection.via}`;
 }
 
 export function ring(call: Invocation): Promise<ExitCode> {

@@ -1,6 +1,7 @@
 /** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/status` collect it. */
 import type { MemberStatus } from '../../p2p/index.ts';
 import type { LevelInfo } from './level.ts';
+import type { RelayInfo } from './relay.ts';
 
 export interface InterfaceFact {
   readonly name: string;
@@ -60,7 +61,19 @@ export interface NetworkObservations {
   readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
 
+export interface RelayFacts {
+  readonly own: RelayInfo;
+  /** The other members that relay. `unreached` means that there is no direct connection to the relay. */
+  readonly relays: readonly {
+    readonly member: string;
+    readonly reservation: 'held' | 'asking' | 'refused' | 'unreached';
+  }[];
+  /** The members that are connected through a relay. */
+  readonly routes: readonly { readonly member: string; readonly via: string }[];
+}
+
 export interface NetworkFacts extends NetworkObservations {
+  readonly relaying?: RelayFacts;
   /** Previously advertised ports that another program held at startup. */
   readonly portsLost: readonly number[];
 }

@@ -12,6 +12,7 @@ export type Layer =
   | 'team'
   | 'network'
   | 'vpn'
+  | 'relay'
   | 'mdns'
   | 'firewall'
   | 'address'

@@ -19,6 +19,7 @@ import type { LocalCalls } from './local.ts';
 import type { MirrorCalls } from './mirrors.ts';
 import type { Job, MoveCalls } from './moves.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
+import type { RelayCalls } from './relay.ts';
 import type { ReminderCalls } from './reminders.ts';
 import type { SearchCalls } from './search.ts';
 import type { SheetCalls } from './sheets.ts';
@@ -50,6 +51,7 @@ export type * from './mirrors.ts';
 export type * from './moves.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
+export type * from './relay.ts';
 export type * from './reminders.ts';
 export type * from './search.ts';
 export type * from './sheet-report.ts';
@@ -84,6 +86,7 @@ export type Calls = RecordCalls &
   FileImportCalls &
   TeamCalls &
   AccessCalls &
+  RelayCalls &
   DeviceCalls &
   StatusCalls;
 

@@ -2,6 +2,7 @@
 import type { Access } from './access.ts';
 import type { DialResult } from './doctor-report.ts';
 import type { Phrase } from './phrase.ts';
+import type { MemberConnection } from './relay.ts';
 
 export interface TeamCalls {
   createTeam: (params: {
@@ -87,6 +88,10 @@ export interface MemberInfo {
   /** Hints that this device keeps for that member. */
   readonly hintsFor: number;
   readonly address: string | null;
+  /** `null` for this member, and while not connected. */
+  readonly connection: MemberConnection | null;
+  /** Whether the member relays for the team. */
+  readonly relay: boolean;
   /** `null` for this member, and while not connected. */
   readonly roundTripMs: number | null;
   /** The member's wall clock minus this device's, as last measured. `null` for this member, or if unknown. */

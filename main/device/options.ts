@@ -12,6 +12,7 @@ import {
   ZONE_BYTES_MAX,
 } from '../../p2p/bounds.ts';
 import { isPersonName } from '../../p2p/index.ts';
+import { tcpMultiaddr } from '../formats/dial-address.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
 import { StartError } from '../engine/start-error.ts';
@@ -27,6 +28,10 @@ export interface StartOptions {
   readonly join: string | undefined;
   readonly listen: readonly string[];
   readonly peers: readonly string[];
+  /** Relay for the team in this run, whatever the saved setting says. */
+  readonly relay: boolean;
+  /** Multiaddrs to name in the member record and in invites, beside those listened on. */
+  readonly announce: readonly string[];
   readonly mdns: boolean;
   readonly dht: boolean;
   readonly http: { readonly host: string; readonly port: number } | undefined;
@@ -57,11 +62,12 @@ const TEXT_OPTIONS = [
   'machine',
   'partitions',
 ] as const;
-const LIST_OPTIONS = ['listen', 'peer'] as const;
-const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'open', 'new-identity'] as const;
+const LIST_OPTIONS = ['listen', 'peer', 'announce'] as const;
+const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'open', 'new-identity'] as const;
 
 const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;
+const ANNOUNCED_MAX = 4;
 const PORT_MAX = 65_535;
 
 /** @throws StartError with exit code 1, naming the invalid option. */
@@ -87,6 +93,8 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     join: text('join'),
     listen: (listen.length > 0 ? listen : LISTEN_DEFAULT).map(toListenAddress),
     peers: list('peer').map((address) => toMultiaddr('peer', address)),
+    relay: flag('relay'),
+    announce: toAnnounced(list('announce')),
     mdns: !flag('no-mdns'),
     dht: !flag('no-dht'),
     http: toHostPort('http', text('http')),
@@ -194,6 +202,15 @@ function toListenAddress(text: string): string {
 function toMultiaddr(option: string, text: string): string {
   if (text.length <= ADDRESS_BYTES_MAX && /^(\/[^/\s]+)+$/.test(text)) return text;
   throw new StartError(1, `--${option}: "${text}" is no multiaddr such as /ip4/192.168.1.20/tcp/4001`);
+}
+
+function toAnnounced(texts: readonly string[]): readonly string[] {
+  if (texts.length > ANNOUNCED_MAX) throw new StartError(1, `--announce: at most ${ANNOUNCED_MAX} addresses`);
+  return texts.map((text) => {
+    const address = tcpMultiaddr(text);
+    if (address !== undefined) return address;
+    throw new StartError(1, `--announce: "${text}" is no address to dial, such as /dns4/office.example.org/tcp/24001`);
+  });
 }
 
 /** The address goes into a QR code, so it cannot be a wildcard. */

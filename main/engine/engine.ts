@@ -2,7 +2,7 @@
  * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
  * implementations, and tests bind their own.
  */
-import type { DialOutcome, NetworkObservations } from '../contract/doctor-facts.ts';
+import type { DialOutcome, NetworkObservations, RelayFacts } from '../contract/doctor-facts.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import type {
   JoinerNames,
@@ -162,6 +162,8 @@ export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, 
  * connection.
  */
 export interface JoinHandler {
+  /** Whether `redeem` would admit the joiner now. Does not use up the invite. */
+  isOpen(inviteId: string, provesSecret: (secret: Uint8Array) => boolean, joiner: MemberId): Promise<boolean>;
   redeem(
     inviteId: string,
     provesSecret: (secret: Uint8Array) => boolean,
@@ -174,7 +176,11 @@ export interface RunningHost {
   readonly transport: Transport;
   /** Multiaddrs with `/p2p/…`. */
   addresses(): readonly string[];
-  seen(): NetworkObservations;
+  seen(): NetworkObservations & Pick<RelayFacts, 'relays'>;
+  /** The relay that carries each connected member's link, or `null` for a direct link. */
+  routes(): ReadonlyMap<MemberId, MemberId | null>;
+  setRelay(isOn: boolean): void;
+  relayLoad(): Pick<RelayFacts['own'], 'reservations' | 'circuits'>;
   /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
   reach(address: string): Promise<{ readonly outcome: DialOutcome; readonly member: MemberId | undefined }>;
   forget(address: string): void;

@@ -1,5 +1,6 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
 import { isInternalBucket } from '../../p2p/index.ts';
+import { isRelayMark } from '../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -227,12 +228,14 @@ export function toKeyRow(
 
 /** The facts about this device and its team that `toMemberInfo` needs. */
 export interface Viewer {
+  /** The relay that carries each connected member's link, or `null` for a direct link. */
+  readonly routes: ReadonlyMap<MemberId, MemberId | null>;
   readonly self: MemberId;
   readonly founder: MemberId | undefined;
   readonly whoIs: WhoIs;
 }
 
-export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }: Viewer): MemberInfo {
+export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, routes }: Viewer): MemberInfo {
   const {
     record,
     liveness,
@@ -245,6 +248,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }:
     clockOffsetMs,
     release,
   } = snapshot;
+  const via = routes.get(record.member);
   return {
     memberId: record.member,
     name: record.name,
@@ -264,6 +268,8 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }:
     partitionsOwned,
     hintsFor,
     address: address ?? null,
+    connection: via === undefined ? null : via === null ? { kind: 'direct' } : { kind: 'relayed', via },
+    relay: record.addresses.some(isRelayMark),
     roundTripMs: roundTripMs === undefined ? null : Math.round(roundTripMs * 10) / 10,
     clockOffsetMs: clockOffsetMs ?? null,
     release: release ?? null,

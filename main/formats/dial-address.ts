@@ -6,6 +6,8 @@ import { t } from '../shared/messages/errors.ts';
 
 const MULTIADDR = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(?:\/p2p\/([1-9A-HJ-NP-Za-km-z]{40,64}))?\/?$/;
 const HOST_PORT = /^(?:\[([0-9A-Fa-f:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/;
+/** Leaves room for the relay's id and `/p2p-circuit`, which an invite appends. */
+const PUBLIC_ADDRESS_BYTES_MAX = ADDRESS_BYTES_MAX - 80;
 /** An RFC 1123 host name, optionally fully qualified. */
 const NAME =
   /^(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*\.?$/;
@@ -16,6 +18,24 @@ export function toDialAddress(typed: string): string {
   const address = text.length > ADDRESS_BYTES_MAX ? undefined : (fromMultiaddr(text) ?? fromHostPort(text));
   if (address !== undefined) return address;
   throw new ApiError('BAD_REQUEST', t.phrase('invalidAddress'));
+}
+
+/**
+ * Parses a public address as people write it: a host name or IP address, with or without a port, or a multiaddr. A URL
+ * counts as its host, since dynamic DNS services show names that way.
+ * @returns The multiaddr without `/p2p/…`, or `undefined` if the text is no address.
+ */
+export function publicMultiaddr(typed: string, defaultPort: number): string | undefined {
+  const text = typed.trim().replace(/^https?:\/\/([^/]+)\/?$/i, '$1');
+  const host = isIP(text) === 6 ? `[${text}]` : text;
+  const address = tcpMultiaddr(text) ?? fromHostPort(host) ?? fromHostPort(`${host}:${defaultPort}`);
+  return address !== undefined && address.length <= PUBLIC_ADDRESS_BYTES_MAX ? address : undefined;
+}
+
+/** Returns the canonical multiaddr without `/p2p/…`, or `undefined` if the text is no TCP multiaddr. */
+export function tcpMultiaddr(text: string): string | undefined {
+  const address = fromMultiaddr(text)?.replace(/\/p2p\/.*$/, '');
+  return address !== undefined && address.length <= PUBLIC_ADDRESS_BYTES_MAX ? address : undefined;
 }
 
 function fromMultiaddr(text: string): string | undefined {

@@ -84,6 +84,7 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
       ...init,
       identity: netIdentityOf(init.identity),
       log: netLog(init.log),
+      isInviteOpen: (inviteId, ...claim) => init.join.isOpen(Buffer.from(inviteId).toString('hex'), ...claim),
       join: {
         redeem: async (inviteId, proofCheck, joiner, payload) => {
           const result = await init.join.redeem(Buffer.from(inviteId).toString('hex'), proofCheck, joiner, payload);

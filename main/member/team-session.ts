@@ -42,6 +42,8 @@ import { Emptyings } from '../trash/emptyings.ts';
 import { ReceivedMarkers } from '../trash/received-markers.ts';
 import { Invites } from '../team/invites.ts';
 import { TeamLevel } from '../team/level.ts';
+import { isAnnounced, relaysForInvite } from '../team/relay-addresses.ts';
+import { RelaySetting } from '../team/relay-setting.ts';
 import { SavedAddresses } from '../device/saved-addresses.ts';
 import { AutoMerge } from '../records/auto-merge.ts';
 import { LateNetwork } from './late-network.ts';
@@ -125,10 +127,12 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const level = new TeamLevel({ engine, team: charter.team.id, self: identity.signer.member });
   if (isActive(engine.standing().status)) void level.announce();
   const received = await ReceivedMarkers.open(engine, store);
+  const relay = await RelaySetting.open({ ...init, self: identity.signer.member, host: () => network?.host });
   let lost: ListenPlan['lost'] = [];
   const start = async (): Promise<RunningHost> => {
     await assertCanListen(init.options.listen);
-    const plan = await planListening(init.options.listen, addressesOf(identity, membership.records()));
+    const plan = await planListening(init.options.listen, [
+...relay.fixedAddresses, ...addressesOf(identity, membership.records())]);
     ({ lost } = plan);
     if (lost.length > 0)
       init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
@@ -138,12 +142,15 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const closers = [
     watchAddresses(
       () => network?.host?.addresses() ?? [],
-      (addresses) => membership.moved(addresses),
+      (addresses) => membership.moved(relay.recorded(addresses)),
     ),
     keepRecords(init, membership),
     engine.onNotice(({ kind }) => kind === 'members' && leaveNetworkIfRemoved()),
   ];
-  const began = (host: RunningHost): void => membership.attach(host.transport, host.addresses());
+  const began = (host: RunningHost): void => {
+    host.setRelay(relay.isOn);
+    membership.attach(host.transport, relay.recorded(host.addresses()));
+  };
   // Peers reject a removed member, so it needs no network.
   if (engine.standing().status !== 'removed') network = new LateNetwork(start, began);
   const stopNetwork = async (): Promise<void> => {
@@ -246,9 +253,11 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const invite = async (expiresInMs: number, madeFor?: MemberId): Promise<NewInvite> => {
     await network?.online;
     const issued = await invites.issue(expiresInMs, madeFor);
+    const listening = network?.host?.addresses() ?? [];
     const addresses = [
-      ...addressesToAdvertise(network?.host?.addresses() ?? []).slice(0, INVITE_ADDRESSES_MAX),
+      ...[...relay.announced(listening), ...addressesToAdvertise(listening)].slice(0, INVITE_ADDRESSES_MAX),
       ...neighbours(engine, identity),
+      ...relaysForInvite(engine, identity.signer.member),
     ];
     const { team } = charter;
     const text = parts.encodeInvite({
@@ -296,7 +305,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     localSchema: (bucket) => readLocalSchema(engine, store, bucket),
     online: network?.online ?? Promise.resolve(),
     addresses: () => network?.host?.addresses() ?? [],
-    network: () => (network?.host === undefined ? null : { ...network.host.seen(), portsLost: lost }),
+    network: () => (network?.host === undefined ? null : networkFacts(network.host, relay, lost)),
+    relay,
+    routes: () => network?.host?.routes() ?? new Map(),
     keptAddresses: () => kept.all,
     ...dialling(init, kept, () => network),
     async stop() {
@@ -322,6 +333,12 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
         await init.remember(membership.records()).catch((error: unknown) => unwritten(init, error));
     },
   };
+}
+
+function networkFacts(host: RunningHost, relay: RelaySetting, portsLost: readonly number[]): NetworkFacts {
+  const { relays, ...seen } = host.seen();
+  const routes = [...host.routes()].flatMap(([member, via]) => (via === null ? [] : { member, via }));
+  return { ...seen, portsLost, relaying: { own: relay.info(), relays, routes } };
 }
 
 /** @throws ApiError if this member cannot accept pairing. */
@@ -359,6 +376,10 @@ async function joinNetwork(
       gate: membership.gate,
       bootNonce: store.identity.bootNonce,
       join: {
+        async isOpen(inviteId, provesSecret, joiner) {
+          const asks = membership.mayAdmit(joiner);
+          return asks !== 'never' && invites.isOpen(inviteId, provesSecret, joiner, asks === 'again');
+        },
         async redeem(inviteId, provesSecret, joiner, request) {
           // A clone of this data folder holds the same invites, and each may admit only one device.
           if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
@@ -401,9 +422,10 @@ function withoutPeer(address: string): string {
   return address.replace(/\/p2p\/[^/]*$/, '');
 }
 
-/** The addresses in this member's latest record. */
+/** The listening addresses in this member's latest record. */
 function addressesOf({ signer }: Identity, records: readonly MemberRecord[]): readonly string[] {
-  return records.find(({ member }) => member === signer.member)?.addresses ?? [];
+  const addresses = records.find(({ member }) => member === signer.member)?.addresses ?? [];
+  return addresses.filter((address) => !isAnnounced(address));
 }
 
 /** Addresses with these outcomes can never lead to a member, and are not tried again. */

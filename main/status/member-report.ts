@@ -63,12 +63,16 @@ function membersOf(source: ReportSource): readonly MemberFact[] {
       status: record.status,
       liveness,
       lastHeardMs: lastHeardMs ?? null,
-      addresses: [...new Set([...record.addresses, ...(address === undefined ? [] : [address])])],
+      addresses: [...new Set([...record.addresses, ...(address === undefined ? [] : [address])])].filter(isDirect),
       roundTripMs: roundTripMs ?? null,
       clockOffsetMs: clockOffsetMs ?? null,
       release: release ?? null,
     }),
   );
+}
+
+function isDirect(address: string): boolean {
+  return !address.includes('/p2p-circuit');
 }
 
 function interfacesNow(): readonly InterfaceFact[] {

@@ -8,6 +8,8 @@ import type { Phrase } from '../contract/phrase.ts';
 import { t } from '../shared/messages/findings.ts';
 import { duration, nameList, permissionAdvice } from '../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
+import { hasRelay, needsRelay, relayFindings } from './relay-findings.ts';
+import { t as relayText } from '../shared/messages/relay.ts';
 import { ipOf, isOutsideSubnets, isLoopback, tunnels } from './subnets.ts';
 
 /** Time allowed for discovery after startup. */
@@ -42,6 +44,7 @@ const CHECKS: readonly Check[] = [
   listening,
   nobodyReached,
   refusals,
+  relays,
   failedDials,
   discovery,
   otherNetworks,
@@ -131,6 +134,10 @@ function refusals({ network, facts }: Situation): readonly Finding[] {
   });
 }
 
+function relays(situation: Situation): readonly Finding[] {
+  return relayFindings(situation, (member) => describeDial(member.name, lastDial(situation.network, member)));
+}
+
 /** The likely cause of each kind of failed dial. */
 const CAUSES = {
   reached: undefined,
@@ -152,8 +159,10 @@ const CAUSES = {
 } as const;
 
 /** Returns one finding per dial outcome, if this device is isolated. */
-function failedDials({ facts, network, missing, isIsolated }: Situation): readonly Finding[] {
+function failedDials(situation: Situation): readonly Finding[] {
+  const { facts, network, isIsolated } = situation;
   if (!isIsolated) return [];
+  const missing = situation.missing.filter((member) => !needsRelay(situation, member));
   const outcomes = new Set(missing.flatMap((member) => lastDial(network, member)?.outcome ?? []));
   return [...outcomes].flatMap((outcome) => {
     const cause = CAUSES[settled(outcome)];
@@ -201,7 +210,9 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
   });
 }
 
-function otherNetworks({ facts, missing, severity }: Situation): Finding | [] {
+function otherNetworks({ facts, network, missing, isIsolated, severity }: Situation): Finding | [] {
+  // A working relay joins the networks.
+  if (hasRelay(network) && !isIsolated) return [];
   const remote = missing.filter(({ addresses }) => isOutsideSubnets(addresses, facts.interfaces));
   if (remote.length === 0) return [];
   const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
@@ -234,9 +245,8 @@ function absentMembers({ network, missing, isIsolated }: Situation): readonly Fi
   if (blocked.length > 0) {
     const title = t.phrase('blocked', subjectOf(blocked));
     const seen = [t.phrase('blockedSeen'), ...describeAbsent(network, blocked)];
-    found.push(
-      finding('not-reached-from-here', 'warning', 'firewall', { title, seen, todo: [t.phrase('blockedTodo')] }),
-    );
+    const todo = [t.phrase('blockedTodo'), ...(hasRelay(network) ? [relayText.phrase('blockedTodo')] : [])];
+    found.push(finding('not-reached-from-here', 'warning', 'firewall', { title, seen, todo }));
   }
   if (offline.length > 0) {
     const title = t.phrase('offline', subjectOf(offline));

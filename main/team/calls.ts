@@ -39,6 +39,7 @@ import {
 import type { Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
+import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface TeamHost extends EngineHost {
@@ -64,6 +65,9 @@ export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 export interface TeamServices {
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly lettingIn: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
+  readonly relay: Pick<RelaySetting, 'info' | 'set'>;
+  /** The relay that carries each connected member's link, or `null` for a direct link. */
+  routes(): ReadonlyMap<MemberId, MemberId | null>;
   /** The peer addresses that the user entered. */
   keptAddresses(): readonly string[];
   /** @throws ApiError `NO_TEAM`, `OVERLOADED`. */
@@ -272,6 +276,20 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host, { member, isWelcome }) => host.session.lettingIn.answer(member, isWelcome),
   },
 
+  relay: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/relay', summary: 'Read whether this device relays for its team' },
+    handle: (host) => host.session.relay.info(),
+  },
+  setRelay: {
+    params: v.strictObject({
+      enabled: v.boolean(),
+      address: optional(v.nullable(v.pipe(v.string(), v.maxLength(ADDRESS_BYTES_MAX)))),
+    }),
+    http: { method: 'PUT', path: '/v1/relay', summary: 'Switch relaying on or off, and set the public address' },
+    handle: (host, change) => host.session.relay.set(change),
+  },
+
   dial: {
     params: v.strictObject({ address }),
     http: { method: 'POST', path: '/v1/dial', summary: 'Connect to an address' },
@@ -293,7 +311,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
 
 function listMembers(host: TeamHost): readonly MemberInfo[] {
   const engine = engineOf(host);
-  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine) };
+  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine), routes: host.session.routes() };
   return engine.members().map((member) => toMemberInfo(member, viewer));
 }
 

@@ -91,12 +91,7 @@ export class Invites {
     return this.#inTurn(async () => {
       const name = nameOf(inviteId);
       const row = await this.#find(name);
-      if (
-        row === undefined ||
-        (row.madeFor !== null && row.madeFor !== joiner) ||
-        !proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')))
-      )
-        return false;
+      if (row === undefined || !isHeldBy(row, joiner, proofCheck)) return false;
       if (row.usedBy === joiner) return !isKnown && isRecent();
       const usedAt = this.#wallMs();
       if (row.usedBy !== null || row.expiresAt <= usedAt) return false;
@@ -104,6 +99,18 @@ export class Invites {
       await this.#keep(name, isAdmitted ? { ...row, usedBy: joiner, usedAt } : { ...row, tooOldAt: usedAt });
       return isAdmitted;
     });
+  }
+
+  /** Whether `redeem` would admit a joiner of a recent release now. Changes nothing. */
+  async isOpen(
+    inviteId: string,
+    proofCheck: (secret: Uint8Array) => boolean,
+    joiner: MemberId,
+    isKnown: boolean,
+  ): Promise<boolean> {
+    const row = await this.#find(nameOf(inviteId));
+    if (row === undefined || !isHeldBy(row, joiner, proofCheck)) return false;
+    return row.usedBy === null ? row.expiresAt > this.#wallMs() : row.usedBy === joiner && !isKnown;
   }
 
   /** Lists open and used invites, newest first. */
@@ -162,6 +169,10 @@ export class Invites {
     if (expired.length === 0) return;
     await this.#store.commit(expired.map(({ name }) => ({ kind: 'meta', name, bytes: undefined })));
   }
+}
+
+function isHeldBy(row: Row, joiner: MemberId, proofCheck: (secret: Uint8Array) => boolean): boolean {
+  return (row.madeFor ?? joiner) === joiner && proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')));
 }
 
 function decodeRow(bytes: Uint8Array): Row | undefined {

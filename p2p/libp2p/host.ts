@@ -32,6 +32,11 @@ import { NetworkObservations } from './dialling/network-observations.ts';
 import { acceptPairing } from './joining/accept-pairing.ts';
 import type { PairingApprover } from './joining/pairing.ts';
 import { PendingConnections } from './connections/pending-connections.ts';
+import { relayOf } from './relay/circuit-addresses.ts';
+import type { InviteCheck } from './relay/guest-pass.ts';
+import type { RelayLoad } from './relay/relay-server.ts';
+import { Relaying } from './relay/relaying.ts';
+import type { RelaySeen } from './relay/relaying.ts';
 import { teamSecret } from './connections/team-proof.ts';
 import { teamTags } from './team-tag.ts';
 import { serveAddressLookup, WHEREABOUTS_PROTOCOL } from './joining/address-lookup.ts';
@@ -47,6 +52,8 @@ export interface HostInit {
   readonly dht: boolean;
   readonly gate: Gate;
   readonly join: InviteRedeemer;
+  /** Answers a relay that asks about a guest. Without it, nobody joins this member through a relay. */
+  readonly isInviteOpen?: InviteCheck;
   readonly bootNonce: string;
   readonly log: NetLog;
   readonly limits?: Partial<bounds.HostLimits>;
@@ -68,7 +75,12 @@ export interface Host {
   /** The listening addresses, including `/p2p/…`. */
   addresses(): string[];
   connections(): ConnectionInfo[];
-  seen(): NetworkSeen;
+  seen(): NetworkSeen & { readonly relays: readonly RelaySeen[] };
+  /** The relay that carries each connected member's link, or `null` for a direct link. */
+  routes(): ReadonlyMap<MemberId, MemberId | null>;
+  /** Starts or stops relaying. Members use the relay once its record has the relay mark. */
+  setRelay(isOn: boolean): void;
+  relayLoad(): RelayLoad;
   /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
   reach(address: string): Promise<Reached>;
   /** Stops dialling a user-entered address. */
@@ -131,7 +143,8 @@ export async function startHost(init: HostInit): Promise<Host> {
     nowMs,
     isMember: (member) => gate.isMember(member),
     isConnected: (member) => links.isConnected(member),
-    dial: async (member, addresses) => dialOrFind({ node, log }, member, addresses),
+    isRelayed: (member) => links.isConnected(member) && links.directTo(member) === undefined,
+    dial: async (...target): Promise<MemberId> => dialOrFind({ node, links, relaying, log }, ...target),
     onDialled: (target, outcome) => encounters.dialled(target, outcome),
     onFailed: (member, reason) => onPeer({ kind: 'dial-failed', member, reason }),
   });
@@ -144,7 +157,19 @@ export async function startHost(init: HostInit): Promise<Host> {
     gater: gaterOf(dialler),
   });
 
+  const relaying = new Relaying({
+    node,
+    links,
+    gate,
+    voucher: { teamId: init.team.id, inviter: identity.peerId, isOpen: init.isInviteOpen ?? (async () => false) },
+    lifetimeMs: limits.reservationMs,
+    nowMs,
+    log,
+    onReserved: () => dialler.retryMembers(),
+  });
+
   await serveProtocols({ node, links, dialler }, init);
+  await relaying.serveProtocols();
   try {
     await node.start();
   } catch (error) {
@@ -156,15 +181,19 @@ export async function startHost(init: HostInit): Promise<Host> {
   addPeers(dialler, init);
   const ticking = setInterval(() => {
     links.sweep();
+    relaying.tick();
     dialler.tick();
   }, bounds.TICK_MS);
   dialler.tick();
 
   return {
-    transport: transportOf({ links, dialler, log, handlers }, broadcast),
+    transport: transportOf({ links, dialler, relaying, log, handlers }, broadcast),
     addresses: () => node.getMultiaddrs().map(String),
     connections: () => describe(links),
-    seen: () => encounters.seen(mdns?.deaf),
+    seen: () => ({ ...encounters.seen(mdns?.deaf), relays: relaying.seen() }),
+    routes: () => new Map(links.inUse().map(({ member, relay }) => [member, relay ?? null])),
+    setRelay: (isOn) => relaying.server.switch(isOn),
+    relayLoad: () => relaying.server.load(),
     reach: (address) => reach({ node, links, dialler, encounters }, address),
     forget: (address) => forget({ dialler, encounters }, address),
     acceptPairing: (offer, desk) =>
@@ -172,6 +201,7 @@ export async function startHost(init: HostInit): Promise<Host> {
     stop: async () => {
       clearInterval(ticking);
       mdns?.stop();
+      await relaying.server.stop();
       await node.stop();
     },
   };
@@ -212,11 +242,12 @@ interface Handlers {
 interface TransportParts {
   readonly links: Links;
   readonly dialler: Dialler;
+  readonly relaying: Relaying;
   readonly log: NetLog;
   readonly handlers: Handlers;
 }
 
-function transportOf({ links, dialler, log, handlers }: TransportParts, broadcast: Transport['broadcast']): Transport {
+function transportOf({ links, dialler, relaying, log, handlers }: TransportParts, broadcast: Transport['broadcast']): Transport {
   return {
     send: (to, lane, frame) => {
       const bytes = frame instanceof Uint8Array ? frame.length : frame.reduce((sum, { length }) => sum + length, 0);
@@ -231,7 +262,10 @@ function transportOf({ links, dialler, log, handlers }: TransportParts, broadcas
       });
     },
     introduce: (peers) => {
-      for (const peer of peers) dialler.introduce(peer.member, peer.addresses);
+      for (const { member, addresses } of peers) {
+        dialler.introduce(member, addresses);
+        relaying.introduce(member, addresses);
+      }
     },
     onFrame: (handler) => {
       handlers.frame = handler;
@@ -312,40 +346,60 @@ async function identifyMember(node: RingleafNode, connection: Connection, log: N
   }
 }
 
-/** Dials the known addresses, and falls back to a DHT lookup. */
+interface DialParts {
+  readonly node: RingleafNode;
+  readonly links: Links;
+  readonly relaying: Relaying;
+  readonly log: NetLog;
+}
+
+/**
+ * Dials the known addresses and the relays, and falls back to a DHT lookup. A member that is already connected through
+ * a relay, and an address that the user entered, are dialled only directly.
+ */
 async function dialOrFind(
-  { node, log }: { readonly node: RingleafNode; readonly log: NetLog },
+  parts: DialParts,
   member: MemberId | undefined,
   addresses: readonly Multiaddr[],
+  isByHand: boolean,
 ): Promise<MemberId> {
+  const { node, links, relaying, log } = parts;
+  const isMissing = (one: MemberId | undefined): one is MemberId => one !== undefined && !links.isConnected(one);
+  const all = addresses.toSpliced(
+    bounds.DIRECT_FIRST_ADDRESSES,
+    0,
+    ...(isMissing(member) && !isByHand ? relaying.circuitsTo(member) : []),
+  );
   try {
-    if (addresses.length === 0) throw new NoAddressError('No address of this member is known.');
-    return await dial(node, addresses);
+    if (all.length === 0) throw new NoAddressError('No address of this member is known.');
+    return await dial(parts, all);
   } catch (error) {
-    const better = member === undefined ? [] : await findAddresses(node, member);
+    const better = !isMissing(member) ? [] : await findAddresses(node, member);
     if (better.length === 0) throw error;
     log.info({ member, addresses: better.map(String) }, 'The DHT knows where this member is now.');
-    return dial(node, better);
+    return dial(parts, better);
   }
 }
 
-async function dial(node: RingleafNode, addresses: readonly Multiaddr[]): Promise<MemberId> {
+async function dial(parts: DialParts, addresses: readonly Multiaddr[]): Promise<MemberId> {
   const [member] = addresses.map(memberOf);
+  const { node, links } = parts;
+  const isUseful = ({ status, remoteAddr, remotePeer }: Connection): boolean =>
+    status === 'open' && (relayOf(remoteAddr) === undefined || !links.isConnected(remotePeer.toString()));
   // The peer may just have dialled us, and still be awaiting admission.
-  const open =
-    member === undefined
-      ? undefined
-      : node.getConnections(peerIdFromString(member)).find(({ status }) => status === 'open');
-  const connection = open ?? (await dialFirst(addresses, dialEach(node), AbortSignal.timeout(bounds.DIAL_TIMEOUT_MS)));
+  const open = member === undefined ? undefined : node.getConnections(peerIdFromString(member)).find(isUseful);
+  const connection = open ?? (await dialFirst(addresses, dialEach(parts), AbortSignal.timeout(bounds.DIAL_TIMEOUT_MS)));
   return connection.remotePeer.toString();
 }
 
 /** Only libp2p's own `dial` resolves a `dnsaddr`. */
-function dialEach(node: RingleafNode): DialAddress {
-  return (address, signal) =>
-    address.getComponents()[0]?.name === 'dnsaddr'
+function dialEach({ node, relaying }: DialParts): DialAddress {
+  return (address, signal) => {
+    if (relayOf(address) !== undefined) return relaying.dial(address, signal);
+    return address.getComponents()[0]?.name === 'dnsaddr'
       ? node.dial(address, { signal })
       : node.services.addresses.dial(address, signal);
+  };
 }
 
 async function findAddresses(node: RingleafNode, member: MemberId): Promise<Multiaddr[]> {

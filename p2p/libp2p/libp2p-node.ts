@@ -92,10 +92,14 @@ interface AddressService {
   readonly dial: DialAddress;
   /** The addresses that the listeners report, confirmed or not. */
   readonly bound: () => Multiaddr[];
+  /** The node's components, for services that are built after it has started. */
+  readonly components: object;
 }
 
-export function addressService({ transportManager }: AddressTransport): AddressService {
+export function addressService(components: AddressTransport): AddressService {
+  const { transportManager } = components;
   return {
+    components,
     dial: async (address, signal) => transportManager.dial(address, { signal }),
     bound: () => transportManager.getAddrs(),
   };

@@ -65,6 +65,22 @@ export const FIND_PEER_TIMEOUT_MS = 3_000;
 export const DIAL_BACKOFF_MIN_MS = 500;
 export const DIAL_BACKOFF_MAX_MS = 30_000;
 
+export const RESERVATIONS_MAX = 256;
+/** Circuits that a relay carries at once, including those being opened. */
+export const CIRCUITS_MAX = 1_024;
+/** Circuits from one member, and circuits to one member, at one relay. */
+export const CIRCUITS_PER_MEMBER_MAX = 48;
+/** Delay before a relay that granted no reservation is asked again. */
+export const RESERVE_AGAIN_MS = 3_000;
+export const RELAYS_PER_DIAL_MAX = 4;
+/** Direct addresses that start before a dial tries the relays. */
+export const DIRECT_FIRST_ADDRESSES = 4;
+/** How long a relayed link stays open beside a direct one, so that its frames in flight arrive. */
+export const RELAYED_LINGER_MS = 2_000;
+/** A guest's circuit carries one join request and its answer. */
+export const GUEST_CIRCUIT_MS = 20_000;
+export const GUEST_BYTES_MAX = 256 * 1024;
+
 /** Interval for checking deadlines, removed members and due dials. */
 export const TICK_MS = 250;
 /** Minimum interval between progress events for a member's transfers. */
@@ -78,6 +94,8 @@ export interface HostLimits {
   readonly admissionTimeoutMs: number;
   /** Most concurrent connections from non-members. */
   readonly strangersMax: number;
+  /** Lifetime of a reservation at a relay. */
+  readonly reservationMs: number;
 }
 
-export const DEFAULT_HOST_LIMITS: HostLimits = { admissionTimeoutMs: 5_000, strangersMax: 32 };
+export const DEFAULT_HOST_LIMITS: HostLimits = { admissionTimeoutMs: 5_000, strangersMax: 32, reservationMs: 20 * 60_000 };

@@ -14,6 +14,7 @@ const LAYER_NAMES = {
   team: 'layerTeam',
   network: 'layerNetwork',
   vpn: 'layerVpn',
+  relay: 'layerRelay',
   mdns: 'layerMdns',
   firewall: 'layerFirewall',
   address: 'layerAddress',

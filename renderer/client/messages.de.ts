@@ -59,6 +59,7 @@ export default {
     layerTeam: 'Team',
     layerNetwork: 'Netzwerk',
     layerVpn: 'VPN',
+    layerRelay: 'Vermittler',
     layerMdns: 'Gerätesuche (mDNS)',
     layerFirewall: 'Firewall oder WLAN-Isolierung',
     layerAddress: 'Adresse',

@@ -55,6 +55,7 @@ export const t = translator('client', {
   layerTeam: 'Team',
   layerNetwork: 'Network',
   layerVpn: 'VPN',
+  layerRelay: 'Relay',
   layerMdns: 'Discovery (mDNS)',
   layerFirewall: 'Firewall or Wi-Fi isolation',
   layerAddress: 'Address',

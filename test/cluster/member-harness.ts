@@ -108,8 +108,9 @@ export async function startMemberIn(
   dataDir: string,
   machine: string,
   args: readonly string[] = [],
+  launcher = LAUNCHER,
 ): Promise<SeatedMember> {
-  const started = start(prefix, dataDir, machine, args);
+  const started = start(prefix, dataDir, machine, args, launcher);
   const ready = await started.ready;
   const socketPath = join(dataDir, 'ringleaf.sock');
   return {

@@ -112,6 +112,8 @@ test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
   const { listen } = await json('GET /v1/status', { at: ben });
   const { address } = await json('POST /v1/dial', { body: { address: listen[0] } });
   await send('POST /v1/dial/forget', { body: { address } });
+  await send('PUT /v1/relay', { body: { enabled: false, address: 'office.example.org' } });
+  await send('GET /v1/relay');
   const { phoneId } = await json('POST /v1/phones', { body: { name: 'Phone', host: '127.0.0.1' } });
   await send('GET /v1/phones');
   await send(`DELETE /v1/phones/${phoneId}`);

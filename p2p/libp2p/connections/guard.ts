@@ -51,7 +51,8 @@ function guardedRegistrar(registrar: HandlerRegistry, doorkeeper: () => Admissio
   });
 }
 
-function guardedHandler(handler: StreamHandler, doorkeeper: () => AdmissionCheck): StreamHandler {
+/** Wraps a handler so that it accepts streams only from members. */
+export function guardedHandler(handler: StreamHandler, doorkeeper: () => AdmissionCheck): StreamHandler {
   return async (stream, connection) => {
     if (!doorkeeper().isConnected(connection.remotePeer.toString())) {
       if (!(await heldUntilAdmitted(stream, connection, doorkeeper()))) return;

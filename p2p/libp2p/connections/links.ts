@@ -1,7 +1,8 @@
 /**
  * Tracks this node's connections and what each may do. A new connection is untrusted: it may only use the join protocol
  * and the lane handshakes, and is closed at a deadline. Once the hellos of both lanes are accepted, it becomes a ready
- * link to its member. A member's first link emits `connected`, and losing its last emits `disconnected`.
+ * link to its member. A member's first link emits `connected`, and losing its last emits `disconnected`. A direct
+ * link replaces a relayed one.
  */
 import type { Connection, Stream } from '@libp2p/interface';
 import type { Gate, Lane, OutgoingFrame, PeerEvent } from '../../ports.ts';
@@ -14,12 +15,13 @@ import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import type { ExplainedRefusal, Verdict } from './lane-stream.ts';
 import { LaneStream } from './lane-stream.ts';
-import { CONNECTIONS_PER_PEER_MAX, MOVING_EVERY_MS, VERDICT_MAX_BYTES } from '../limits.ts';
+import { CONNECTIONS_PER_PEER_MAX, MOVING_EVERY_MS, RELAYED_LINGER_MS, VERDICT_MAX_BYTES } from '../limits.ts';
 import type { HostLimits } from '../limits.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
 import type { RefusalReason } from '../dialling/network-observations.ts';
 import { PendingConnections } from './pending-connections.ts';
+import { relayOf } from '../relay/circuit-addresses.ts';
 import { SendBudget } from '../framing/send-budget.ts';
 import { TeamProof } from './team-proof.ts';
 
@@ -45,17 +47,21 @@ export interface LinksInit {
   readonly onRefused: (by: MemberId, reason: RefusalReason) => void;
   /** A peer from outside the team tried to connect. */
   readonly onStranger: (peer: string) => void;
-  /** A connection was admitted by both sides. */
+  /** A connection was admitted by both sides, or takes over from one that closed. */
   readonly onReady: (connection: Connection) => void;
 }
 
 export interface Link {
   readonly connection: Connection;
   readonly member: MemberId;
+  /** The relay that carries the connection, or `undefined` if it is direct. */
+  readonly relay: MemberId | undefined;
   readonly lanes: Partial<Record<Lane, LaneStream>>;
   ready: boolean;
   closed: boolean;
+  /** When the link is closed, unless it is admitted by then. */
   deadlineMs: number;
+  readyMs: number;
   /** When progress was last reported for this link. */
   movingMs: number;
   /** Callbacks awaiting admission. They receive false if the connection closes first. */
@@ -88,6 +94,16 @@ export class Links {
 
   isConnected(member: MemberId): boolean {
     return this.#byMember.has(member);
+  }
+
+  /** The member's newest direct connection. An older one may lead to an address that the member has left. */
+  directTo(member: MemberId): Connection | undefined {
+    return this.#byMember.get(member)?.findLast(({ relay }) => relay === undefined)?.connection;
+  }
+
+  /** The link in use for each connected member. */
+  inUse(): readonly Link[] {
+    return [...this.#byMember.values()].flatMap((links) => links[0] ?? []);
   }
 
   /** False when there is no link, or its lane is full. */
@@ -139,14 +155,21 @@ export class Links {
     if (link !== undefined) link.deadlineMs = this.#init.nowMs() + byMs;
   }
 
-  /** Closes connections that were not admitted in time, and those of removed members. */
+  /** Closes connections that were not admitted in time, those of removed members, and replaced circuits. */
   sweep(): void {
     const nowMs = this.#init.nowMs();
     for (const link of this.all()) {
       if (!link.ready && nowMs > link.deadlineMs) this.#close(link, 'not admitted in time', 'silent');
       else if (link.ready && !this.#init.gate.isMember(link.member)) this.#close(link, 'no member');
+      else if (this.#isReplaced(link, nowMs)) this.#close(link, 'connected directly');
       else this.#tick(link, nowMs);
     }
+  }
+
+  #isReplaced(link: Link, nowMs: number): boolean {
+    const first = link.ready && link.relay !== undefined ? this.#byMember.get(link.member)?.[0] : undefined;
+    if (first === undefined || first.relay !== undefined) return false;
+    return nowMs - Math.max(first.readyMs, link.readyMs) > RELAYED_LINGER_MS;
   }
 
   #tick(link: Link, nowMs: number): void {
@@ -170,10 +193,12 @@ export class Links {
     const link: Link = {
       connection,
       member,
+      relay: relayOf(connection.remoteAddr),
       lanes: {},
       ready: false,
       closed: false,
       deadlineMs,
+      readyMs: 0,
       movingMs: 0,
       waiting: [],
     };
@@ -280,9 +305,11 @@ export class Links {
       return;
     }
     link.ready = true;
+    link.readyMs = this.#init.nowMs();
     this.#strangers.remove(link.connection);
     const links = this.#byMember.get(link.member) ?? [];
-    this.#byMember.set(link.member, [...links, link]);
+    const isRelayed = ({ relay }: Link): number => Number(relay !== undefined);
+    this.#byMember.set(link.member, [...links, link].toSorted((one, other) => isRelayed(one) - isRelayed(other)));
     this.#answerWaiting(link, true);
     this.#init.onReady(link.connection);
     if (links.length > 0) return;
@@ -315,6 +342,8 @@ export class Links {
     const [next] = left;
     if (next !== undefined) {
       this.#byMember.set(link.member, left);
+      // Gossipsub's streams may have been on the closed connection.
+      if (link.relay !== undefined) this.#init.onReady(next.connection);
       this.#init.onPeer({ kind: 'moved', member: link.member, address: next.connection.remoteAddr.toString() });
       return;
     }

@@ -2,6 +2,7 @@
  * Classifies dial failures into a few outcomes that a user can act on. The errors come from the socket, the encryption
  * layer or the dial queue, and may be aggregated.
  */
+import { relayOf } from '../relay/circuit-addresses.ts';
 import { AddressError } from './dial-first.ts';
 import { isOwnAddress } from './own-addresses.ts';
 
@@ -86,12 +87,14 @@ export class SelfError extends Error {
 
 /**
  * A peer's addresses include some that every computer has, such as 127.0.0.1 or Docker's 172.17.0.1. Dialling those
- * reaches this machine and says nothing about the peer, so they count only if the peer has no other address.
+ * reaches this machine and says nothing about the peer, so they count only if the peer has no other address. A failed
+ * circuit says nothing about the peer's address either.
  */
 export function outcomeOf(error: unknown): DialOutcome {
   const all = flatten([error]);
-  const remote = all.filter((one) => one instanceof AddressError && !isOwnAddress(one.address));
-  const found = new Set((remote.length > 0 ? flatten(remote) : all).map(kindOf));
+  const direct = all.filter((one) => one instanceof AddressError).filter(({ address }) => !relayOf(address));
+  const remote = direct.filter(({ address }) => !isOwnAddress(address));
+  const found = new Set(flatten([remote, direct].find(({ length }) => length > 0) ?? [error]).map(kindOf));
   return PRIORITY.find((outcome) => found.has(outcome)) ?? 'failed';
 }
 

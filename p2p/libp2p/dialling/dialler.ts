@@ -4,7 +4,7 @@
  *
  * The dialler contacts members known to the Gate, manually added peers, and peers found by mDNS under the team's tag;
  * the hello then decides whether they belong. Anyone can announce thousands of peers over mDNS, so those are dialled
- * last and evicted first.
+ * last and evicted first. A member that is connected through a relay is still dialled, until it answers directly.
  */
 import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../types.ts';
@@ -26,8 +26,10 @@ export interface DiallerInit {
   readonly nowMs: () => number;
   readonly isMember: (member: MemberId) => boolean;
   readonly isConnected: (member: MemberId) => boolean;
+  /** Whether the member is connected, but only through a relay. */
+  readonly isRelayed: (member: MemberId) => boolean;
   /** Dials the addresses, or looks up better ones. Resolves with the peer that was reached. */
-  readonly dial: (member: MemberId | undefined, addresses: readonly Multiaddr[]) => Promise<MemberId>;
+  readonly dial: (member: MemberId | undefined, addresses: readonly Multiaddr[], byHand: boolean) => Promise<MemberId>;
   readonly onFailed: (member: MemberId, reason: string) => void;
   readonly onDialled: (target: DialTarget, outcome: DialOutcome) => void;
 }
@@ -127,6 +129,12 @@ export class Dialler {
     }
   }
 
+  /** Dials the unconnected members at once, because a new way to them has opened. */
+  retryMembers(): void {
+    for (const entry of this.#book.values())
+      if (entry.source === 'record' && !this.#init.isConnected(entry.key)) this.#renew(entry);
+  }
+
   tick(): void {
     const nowMs = this.#init.nowMs();
     const dialling = { all: this.#dialling, found: this.#found().filter((entry) => entry.dialling).length };
@@ -172,7 +180,8 @@ export class Dialler {
 
   #wanted(entry: Entry): boolean {
     if (entry.member === undefined) return true;
-    return !this.#init.isConnected(entry.member) && (entry.source !== 'record' || this.#init.isMember(entry.member));
+    const isServed = this.#init.isConnected(entry.member) && !this.#init.isRelayed(entry.member);
+    return !isServed && (entry.source !== 'record' || this.#init.isMember(entry.member));
   }
 
   #note(key: string, member: MemberId | undefined, addresses: readonly Multiaddr[], source: Entry['source']): void {
@@ -234,14 +243,15 @@ export class Dialler {
     entry.failures += 1;
     const addresses = this.#addressesFor(entry);
     try {
-      const member = await this.#init.dial(entry.member, addresses);
+      const member = await this.#init.dial(entry.member, addresses, entry.source === 'person');
       if (member === this.#init.self) throw new SelfError('This is the address of this device.');
       entry.member = member;
       this.#init.onDialled(targetOf(entry, addresses), this.#init.isConnected(member) ? 'reached' : 'knocking');
       return member;
     } catch (error) {
       this.#init.onDialled(targetOf(entry, addresses), outcomeOf(error));
-      if (entry.member !== undefined) this.#init.onFailed(entry.member, reasonOf(error));
+      if (entry.member !== undefined && !this.#init.isRelayed(entry.member))
+        this.#init.onFailed(entry.member, reasonOf(error));
       throw error;
     } finally {
       entry.dialling = false;

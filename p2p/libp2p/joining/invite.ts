@@ -23,7 +23,7 @@ export interface Invite {
   readonly inviter: MemberId;
   /**
    * The inviter's multiaddrs, with or without its `/p2p/…`, and those of members that can locate it, with their own
-   * `/p2p/…`.
+   * `/p2p/…`. A relay's addresses end in `/p2p-circuit`.
    */
   readonly addresses: readonly string[];
   readonly inviteId: Uint8Array;

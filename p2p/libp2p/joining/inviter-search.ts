@@ -5,6 +5,7 @@
  *     invite's addresses ─── no answer ─ ─ ─
  *         mDNS ────────────── response ─── dial
  *         other members ───── lookup ───── dial
+ *         relays ──────────── pass ─────── circuit
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
@@ -18,6 +19,8 @@ import type { DialAddress } from '../dialling/dial-first.ts';
 import type { Invite } from './invite.ts';
 import type { NetLog } from '../log.ts';
 import { Mdns } from '../discovery/mdns.ts';
+import { circuitAddress, relayOf } from '../relay/circuit-addresses.ts';
+import { requestPass } from '../relay/guest-pass.ts';
 import { teamTags } from '../team-tag.ts';
 import { lookUpAddresses } from './address-lookup.ts';
 
@@ -25,6 +28,8 @@ export interface SearchInit {
   readonly invite: Invite;
   readonly self: MemberId;
   readonly dial: DialAddress;
+  /** The components of the node that `dial` belongs to. */
+  readonly components: object;
   readonly mdns: boolean;
   readonly log: NetLog;
 }
@@ -38,7 +43,10 @@ const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'timed-out', 'faile
 /** Members respond to mDNS queries within a second. */
 const MDNS_WAIT_MS = 5_000;
 
-/** @throws AggregateError of the failed dials, if every method failed. */
+/** The inviter told a relay that the invite is not valid. */
+export class PassRefusedError extends Error {}
+
+/** @throws PassRefusedError, or an AggregateError of the failed dials if every method failed. */
 export async function findInviter(init: SearchInit, signal: AbortSignal): Promise<Connection> {
   const { invite, dial } = init;
   const over = new AbortController();
@@ -59,9 +67,13 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
     until.throwIfAborted();
     return dialAt(await search(init, until));
   };
+  const refusal = Promise.withResolvers<never>();
+  const relayed = isSlow.then(() => dialThroughRelays(init, until, () => refusal.reject(new PassRefusedError())));
   try {
-    return await Promise.any([direct, elsewhere(findByMdns), elsewhere(findThroughMembers)]);
-  } catch {
+    const found = Promise.any([direct, elsewhere(findByMdns), elsewhere(findThroughMembers), relayed]);
+    return await Promise.race([found, refusal.promise]);
+  } catch (error) {
+    if (error instanceof PassRefusedError) throw error;
     throw new AggregateError(failures, 'No address of the inviter answered.');
   } finally {
     over.abort();
@@ -105,15 +117,41 @@ async function findByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal
 
 /** Queries the other members listed in the invite for the inviter's addresses. */
 async function findThroughMembers({ invite, self, dial }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
-  const others = new Map<MemberId, Multiaddr[]>();
-  for (const address of invite.addresses.flatMap((text) => parseAddress(text) ?? [])) {
-    const member = memberOf(address);
-    if (member !== undefined && member !== invite.inviter) others.set(member, [...(others.get(member) ?? []), address]);
-  }
   return Promise.any(
-    [...others.values()].map(async (addresses) => {
+    othersIn(invite, 'direct').map(async (addresses) => {
       const connection = await dialFirst(addresses, dial, signal);
       return lookUpAddresses(connection, { teamId: invite.teamId, self, member: invite.inviter }, signal);
     }),
   );
+}
+
+/** Asks the relays listed in the invite for a circuit to the inviter. */
+async function dialThroughRelays(
+  { invite, self, dial, components }: SearchInit,
+  signal: AbortSignal,
+  onRefused: () => void,
+): Promise<Connection> {
+  return Promise.any(
+    othersIn(invite, 'relay').map(async (addresses) => {
+      const { openCircuitTransport } = await import('../relay/circuits.ts');
+      const toRelay = await untilAnswered(() => dialFirst(addresses, dial, signal), signal);
+      const transport = await openCircuitTransport(components, () => toRelay);
+      const verdict = await requestPass(toRelay, invite, self, signal);
+      if (verdict === 'refused') onRefused();
+      if (verdict !== 'granted') throw new Error(`the relay answered: ${verdict}`);
+      return dialFirst([circuitAddress(toRelay, invite.inviter)], transport.dial, signal);
+    }),
+  );
+}
+
+/** The invite's addresses of members other than the inviter, grouped by member. */
+function othersIn(invite: Invite, kind: 'direct' | 'relay'): readonly (readonly Multiaddr[])[] {
+  const others = new Map<MemberId, Multiaddr[]>();
+  for (const address of invite.addresses.flatMap((text) => parseAddress(text) ?? [])) {
+    const member = memberOf(address);
+    if (member === undefined || member === invite.inviter || (relayOf(address) === member) !== (kind === 'relay'))
+      continue;
+    others.set(member, [...(others.get(member) ?? []), kind === 'relay' ? address.decapsulate('/p2p-circuit') : address]);
+  }
+  return [...others.values()];
 }

@@ -19,7 +19,7 @@ import { FrameStream } from '../framing/frame-stream.ts';
 import type { Identity } from '../keys/identity.ts';
 import { decodeInvite, INVITE_ID_BYTES, InviteInvalidError } from './invite.ts';
 import type { Invite } from './invite.ts';
-import { findInviter } from './inviter-search.ts';
+import { findInviter, PassRefusedError } from './inviter-search.ts';
 import { isJoinProof, JOIN_NONCE_BYTES, JOIN_PROOF_BYTES, joinProof } from './join-proof.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
@@ -86,12 +86,13 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
   try {
     const { identity, mdns, log } = request;
     connection = await findInviter(
-      { invite, self: identity.peerId, dial: node.services.addresses.dial, mdns, log },
+      { invite, self: identity.peerId, ...node.services.addresses, mdns, log },
       signal,
     );
     return await askToJoin(connection, invite, request, signal);
   } catch (error) {
     if (error instanceof JoinError) throw error;
+    if (error instanceof PassRefusedError) throw refused();
     request.log.info({ inviter: invite.inviter, reason: reasonOf(error) }, 'The inviter did not answer.');
     throw new JoinError(
       'INVITER_UNREACHABLE',
@@ -117,7 +118,11 @@ async function askToJoin(
   const answer = await frames.read(signal);
   if (answer !== undefined) return answer;
   if (signal.aborted) throw new Error('timed out');
-  throw new JoinError('INVITE_REFUSED', 'The invite was refused: it may be used up, expired or withdrawn.');
+  throw refused();
+}
+
+function refused(): JoinError {
+  return new JoinError('INVITE_REFUSED', 'The invite was refused: it may be used up, expired or withdrawn.');
 }
 
 export interface InviterSide {

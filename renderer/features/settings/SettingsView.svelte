@@ -6,6 +6,7 @@
   import BackupsSection from '../backups/BackupsSection.svelte';
   import DesktopSection from './DesktopSection.svelte';
   import NamesSection from './NamesSection.svelte';
+  import RelaySection from './RelaySection.svelte';
   import SettingsPage from './SettingsPage.svelte';
   import AppearanceSection from './AppearanceSection.svelte';
   import { t } from './messages.ts';
@@ -14,6 +15,7 @@
 <SettingsPage title={t('settings')} testid="settings">
   <NamesSection />
   <BackupsSection />
+  <RelaySection />
   <AppearanceSection />
   <DesktopSection />
   <a class="door" href={hrefOf({ screen: 'space' })} data-testid="open-space">

@@ -30,6 +30,23 @@ export default {
     deviceNameHint: 'Damit das Team seine Geräte unterscheiden kann.',
     shownAs: 'Ihr Team sieht <strong>{ $name }</strong>.',
     save: 'Speichern',
+    relayTitle: 'Von zu Hause arbeiten',
+    relaySwitch: 'Für das Team vermitteln',
+    relayHint: 'Verbindet Geräte in verschiedenen Netzwerken. Wählen Sie ein Gerät, das immer läuft, etwa eines im Büro.',
+    relayElsewhere: '{ $name } vermittelt schon für das Team, dieses Gerät muss es also nicht.',
+    relayForward: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter.',
+    relayForwardTo: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter ({ $hosts }).',
+    relayAddress: 'Öffentliche Adresse',
+    relayAddressExample: 'buero.example.org',
+    relayAddressHint:
+      'Name oder IP-Adresse des Routers im Internet. Ergänzen Sie :PORT, wenn er außen einen anderen Port nutzt.',
+    relayAddressSaved: 'Die öffentliche Adresse ist gespeichert.',
+    relayNoAddress: 'Ohne öffentliche Adresse finden Geräte zu Hause dieses Gerät nicht.',
+    relayCircuits: `{ $count ->
+      [0] Zurzeit läuft keine Verbindung über dieses Gerät.
+      [one] Zurzeit läuft eine Verbindung über dieses Gerät.
+     *[other] Zurzeit laufen { $count } Verbindungen über dieses Gerät.
+    }`,
 
     desktop: 'Desktop',
     startAtLogin: 'Bei der Anmeldung starten',

@@ -28,6 +28,23 @@ export const t = translator('settings', {
   deviceNameHint: 'So that the team can tell its devices apart.',
   shownAs: 'Your team sees <strong>{ $name }</strong>.',
   save: 'Save',
+  relayTitle: 'Working from home',
+  relaySwitch: 'Relay for the team',
+  relayHint:
+    'Connects teammates who are in different networks. Choose a device that stays on, such as one in the office.',
+  relayElsewhere: '{ $name } already relays for the team, so this device does not need to.',
+  relayForward: 'In the router, forward <strong>TCP port { $port }</strong> to this device.',
+  relayForwardTo: 'In the router, forward <strong>TCP port { $port }</strong> to this device ({ $hosts }).',
+  relayAddress: 'Public address',
+  relayAddressExample: 'office.example.org',
+  relayAddressHint: 'The name or IP address of the router on the internet. Add :PORT if it uses another port outside.',
+  relayAddressSaved: 'The public address is saved.',
+  relayNoAddress: 'Without a public address, devices at home cannot find this one.',
+  relayCircuits: `{ $count ->
+    [0] No connection runs through this device now.
+    [one] One connection runs through this device now.
+   *[other] { $count } connections run through this device now.
+  }`,
 
   desktop: 'Desktop',
   startAtLogin: 'Start at login',

@@ -21,6 +21,13 @@
       ? t('neverSeen')
       : t('lastSeen', { when: formatLastSeen(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
   });
+  const route = $derived.by(() => {
+    const { connection, liveness } = member;
+    if (connection === null || liveness !== 'alive') return null;
+    if (connection.kind === 'direct') return t('connectedDirectly');
+    const name = app.members.find(({ memberId }) => memberId === connection.via)?.name ?? t('relay');
+    return t('connectedThrough', { name });
+  });
 </script>
 
 <div class={['liveness', !isConnecting && member.liveness]}>
@@ -30,6 +37,7 @@
       {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
     </span>
     <span class="heard" data-testid="last-heard">{heard}</span>
+    {#if route !== null}<span class="heard" data-testid="route">{route}</span>{/if}
   </span>
 </div>
 

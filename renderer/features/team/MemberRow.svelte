@@ -32,6 +32,7 @@
     <h2>
       <span>{parts.who}<span class="device">{parts.where}</span></span>
       {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
+      {#if member.relay}<Badge data-testid="relays">{t('relay')}</Badge>{/if}
       {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
       {#if isBehind}<Badge tone="warn" data-testid="needs-update">{t('needsUpdate')}</Badge>{/if}

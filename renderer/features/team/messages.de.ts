@@ -133,6 +133,9 @@ export default {
     aloneText:
       'Mit einem zweiten Gerät hat alles eine Kopie, die dieses überlebt. Laden Sie ein Teammitglied oder Ihren zweiten Computer ein.',
     founder: 'Gründer',
+    relay: 'Vermittler',
+    connectedDirectly: 'Direkt',
+    connectedThrough: 'Über { $name }',
     thisDevice: 'Dieses Gerät',
     addName: 'Namen hinzufügen',
     memberStatus: `{ $status ->

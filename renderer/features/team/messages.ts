@@ -130,6 +130,9 @@ export const t = translator('team', {
   aloneText:
     'With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.',
   founder: 'Founder',
+  relay: 'Relay',
+  connectedDirectly: 'Directly',
+  connectedThrough: 'Through { $name }',
   thisDevice: 'This device',
   addName: 'Add your name',
   memberStatus: `{ $status ->

@@ -15,6 +15,7 @@ test('new addresses are tried at once, not after the back-off', async () => {
     nowMs: () => 1_000,
     isMember: () => true,
     isConnected: () => false,
+    isRelayed: () => false,
     dial: (_, addresses) => {
       dialled.push(String(addresses[0]));
       return new Promise((_resolve, reject) => fails.push(reject));
@@ -40,6 +41,7 @@ function silentNetwork(init: Partial<DiallerInit> = {}): { readonly dialler: Dia
     nowMs: () => 1_000,
     isMember: () => false,
     isConnected: () => false,
+    isRelayed: () => false,
     dial: async (_, addresses) => {
       dialled.push(String(addresses[0]));
       return new Promise(() => undefined);

@@ -1,0 +1,132 @@
+<script lang="ts">
+  /** Makes this device a relay, and lists the steps that remain outside Ringleaf. */
+  import { untrack } from 'svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import Message from '../../ui/Message.svelte';
+  import { notify } from '../../ui/notices.ts';
+  import { t } from './messages.ts';
+  import { RelayForm } from './relay-form.svelte.ts';
+
+  const app = getApp();
+  const form = new RelayForm(app.client);
+  const others = $derived(
+    app.members.filter(({ relay, self, status }) => relay && !self && status !== 'left' && status !== 'removed'),
+  );
+
+  $effect(() =>
+    untrack(() => {
+      void form.read();
+      return app.onRefreshed('members', () => void form.read());
+    }),
+  );
+
+  async function onchange({ currentTarget: box }: { currentTarget: HTMLInputElement }): Promise<void> {
+    await form.switch(box.checked);
+    box.checked = form.info?.enabled ?? false;
+  }
+
+  async function onsubmit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (await form.saveAddress()) notify('success', t('relayAddressSaved'));
+  }
+</script>
+
+<section aria-labelledby="settings-relay" data-testid="settings-relay">
+  <h2 id="settings-relay">{t('relayTitle')}</h2>
+  <div class="card">
+    <div class="switch">
+      <label>
+        <input
+          type="checkbox"
+          role="switch"
+          checked={form.info?.enabled ?? false}
+          disabled={form.info === null}
+          aria-describedby="relay-hint"
+          data-testid="relay-switch"
+          {onchange}
+        />
+        <span>{t('relaySwitch')}</span>
+      </label>
+      <p class="hint" id="relay-hint">
+        {others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })}
+      </p>
+      {#if form.switchError !== null}<p class="error" role="alert">{form.switchError}</p>{/if}
+    </div>
+    {#if form.info?.enabled}
+      {@const { port, localHosts, announced, circuits } = form.info}
+      {#if port !== null}
+        <p data-testid="relay-port">
+          <Message
+            parts={localHosts[0] === undefined
+              ? t.rich('relayForward', { port: String(port) })
+              : t.rich('relayForwardTo', { port: String(port), hosts: localHosts.join(', ') })}
+          />
+        </p>
+      {/if}
+      <form {onsubmit}>
+        <Field
+          label={t('relayAddress')}
+          bind:value={form.address}
+          placeholder={t('relayAddressExample')}
+          hint={t('relayAddressHint')}
+          error={form.addressError}
+          data-testid="relay-address"
+        >
+          {#snippet action()}
+            <Button type="submit" disabled={!form.isChanged} data-testid="save-relay-address">{t('save')}</Button>
+          {/snippet}
+        </Field>
+      </form>
+      <p class="state" data-testid="relay-state">
+        {announced.length === 0 && circuits === 0 ? t('relayNoAddress') : t('relayCircuits', { count: circuits })}
+      </p>
+    {/if}
+  </div>
+</section>
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  .card {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    overflow-wrap: anywhere;
+  }
+  .switch {
+    display: grid;
+    gap: var(--space-1);
+  }
+  label {
+    display: flex;
+    gap: var(--space-3);
+    align-items: center;
+    font-weight: var(--weight-medium);
+  }
+  input {
+    flex: none;
+    width: 1rem;
+    height: 1rem;
+    accent-color: var(--accent);
+  }
+  .hint {
+    padding-left: calc(1rem + var(--space-3));
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .state {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>
