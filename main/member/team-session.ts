@@ -132,7 +132,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const start = async (): Promise<RunningHost> => {
     await assertCanListen(init.options.listen);
     const plan = await planListening(init.options.listen, [
-...relay.fixedAddresses, ...addressesOf(identity, membership.records())]);
+      ...relay.fixedAddresses,
+      ...addressesOf(identity, membership.records()),
+    ]);
     ({ lost } = plan);
     if (lost.length > 0)
       init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });

@@ -4,7 +4,7 @@ import type { Finding } from '../contract/doctor-report.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { t } from '../shared/messages/relay.ts';
 import { nameList } from '../shared/phrases.ts';
-import { isAnnounced, isPublicAddress } from '../team/relay-addresses.ts';
+import { isMeantForRemote, isPublicAddress } from '../team/relay-addresses.ts';
 import { finding, SHOWN_MAX, subjectOf } from './finding.ts';
 import { ipOf, isLoopback, isOutsideSubnets, tunnels } from './subnets.ts';
 
@@ -131,8 +131,4 @@ function relayedMembers({ others }: RelaySituation, { routes }: RelayFacts): rea
 
 function isHeld({ reservation }: RelayFacts['relays'][number]): boolean {
   return reservation === 'held';
-}
-
-function isMeantForRemote(address: string): boolean {
-  return isAnnounced(address) || isPublicAddress(address);
 }

@@ -5,7 +5,7 @@ import type { MemberId } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 
 const INVITE_RELAYS_MAX = 2;
-const INVITE_ADDRESSES_PER_RELAY_MAX = 2;
+const INVITE_REMOTE_ADDRESSES_MAX = 2;
 
 /** Loopback, link-local, private and carrier-grade NAT ranges. */
 const LOCAL_RANGES = [
@@ -37,6 +37,11 @@ export function isAnnounced(address: string): boolean {
   return !address.includes('/p2p/');
 }
 
+/** Whether an address of a member record is meant to be dialled from other networks. */
+export function isMeantForRemote(address: string): boolean {
+  return isAnnounced(address) || isPublicAddress(address);
+}
+
 /** The addresses at which a guest asks the other members' relays for a circuit. Live relays come first. */
 export function relaysForInvite(engine: Pick<Engine, 'members'>, self: MemberId): readonly string[] {
   return engine
@@ -46,10 +51,11 @@ export function relaysForInvite(engine: Pick<Engine, 'members'>, self: MemberId)
     .slice(0, INVITE_RELAYS_MAX)
     .flatMap(({ record: { member, addresses } }) => {
       const dialable = addresses.filter((address) => !isRelayMark(address));
-      const remote = dialable.filter((address) => isAnnounced(address) || isPublicAddress(address));
-      return (remote.length > 0 ? remote : dialable)
-        .slice(0, INVITE_ADDRESSES_PER_RELAY_MAX)
-        .map((address) => `${address.replace(/\/p2p\/.*$/, '')}/p2p/${member}/p2p-circuit`);
+      const remote = dialable.filter(isMeantForRemote).slice(0, INVITE_REMOTE_ADDRESSES_MAX);
+      // Many routers do not forward from the inside, so a guest in the relay's own network needs a local address.
+      return [...remote, ...dialable.filter((address) => !isMeantForRemote(address)).slice(0, 1)].map(
+        (address) => `${address.replace(/\/p2p\/.*$/, '')}/p2p/${member}/p2p-circuit`,
+      );
     });
 }
 

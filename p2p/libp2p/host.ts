@@ -247,7 +247,10 @@ interface TransportParts {
   readonly handlers: Handlers;
 }
 
-function transportOf({ links, dialler, relaying, log, handlers }: TransportParts, broadcast: Transport['broadcast']): Transport {
+function transportOf(
+  { links, dialler, relaying, log, handlers }: TransportParts,
+  broadcast: Transport['broadcast'],
+): Transport {
   return {
     send: (to, lane, frame) => {
       const bytes = frame instanceof Uint8Array ? frame.length : frame.reduce((sum, { length }) => sum + length, 0);

@@ -98,4 +98,8 @@ export interface HostLimits {
   readonly reservationMs: number;
 }
 
-export const DEFAULT_HOST_LIMITS: HostLimits = { admissionTimeoutMs: 5_000, strangersMax: 32, reservationMs: 20 * 60_000 };
+export const DEFAULT_HOST_LIMITS: HostLimits = {
+  admissionTimeoutMs: 5_000,
+  strangersMax: 32,
+  reservationMs: 20 * 60_000,
+};

@@ -72,7 +72,9 @@ describe('working from home', () => {
 
     const unsaved = { over: [], cursor: 3 };
     const type = async (member: SeatedMember, window: string): Promise<{ window: string }[]> =>
-      (await member.ask('PUT', '/v1/buckets/b/keys/first/typing', { body: JSON.stringify({ window, unsaved }) })).json();
+      (
+        await member.ask('PUT', '/v1/buckets/b/keys/first/typing', { body: JSON.stringify({ window, unsaved }) })
+      ).json();
     await type(ada, 'ada');
     await soon(async () => assert.equal((await type(ben, 'ben'))[0]?.window, 'ada'));
 

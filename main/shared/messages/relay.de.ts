@@ -8,7 +8,8 @@ export default {
     notSaved: 'Die Einstellung konnte nicht gespeichert werden, deshalb wurde nichts geändert.',
 
     noRelay: 'Kein Gerät des Teams vermittelt',
-    noRelaySeen: 'Geräte in verschiedenen Netzwerken, etwa zu Hause und im Büro, brauchen einen Vermittler oder ein VPN.',
+    noRelaySeen:
+      'Geräte in verschiedenen Netzwerken, etwa zu Hause und im Büro, brauchen einen Vermittler oder ein VPN.',
     noRelayTodo:
       'Schalten Sie auf einem Gerät, das immer läuft, unter Einstellungen, Von zu Hause arbeiten „Für das Team vermitteln“ ein, und leiten Sie seinen Port im Router weiter.',
     vpnTodo: 'Oder verbinden Sie dieses Gerät mit dem VPN des Büros.',
@@ -31,7 +32,8 @@ export default {
      *[other] Die Vermittler { $names } sind von hier nicht erreichbar
     }`,
     unreachableTodo: 'Prüfen Sie, ob der Vermittler eingeschaltet ist und Ringleaf dort läuft.',
-    unreachableRouterTodo: 'Prüfen Sie, ob sein Router den Port an ihn weiterleitet und seine Firewall Ringleaf erlaubt.',
+    unreachableRouterTodo:
+      'Prüfen Sie, ob sein Router den Port an ihn weiterleitet und seine Firewall Ringleaf erlaubt.',
     unreachableAddressTodo: 'Hat sich seine öffentliche Adresse geändert, geben Sie hier die neue mit Port ein.',
     refusing: `{ $count ->
       [one] { $names } ist erreichbar, vermittelt aber nicht für dieses Gerät

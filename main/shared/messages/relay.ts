@@ -1,7 +1,8 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('relay', {
-  invalidAddress: 'This is no public address. It looks like office.example.org, 203.0.113.7 or office.example.org:24001.',
+  invalidAddress:
+    'This is no public address. It looks like office.example.org, 203.0.113.7 or office.example.org:24001.',
   notSaved: 'The disk did not keep the setting, so nothing was changed.',
 
   // Findings of connection help.
@@ -40,5 +41,6 @@ export const t = translator('relay', {
    *[other] { $names } are connected through a relay
   }`,
   relayedSeen: '{ $name } is reached through { $relay }, which cannot read what it passes on.',
-  blockedTodo: 'To be reached through the relay, a device must reach the relay itself and run a current version of Ringleaf.',
+  blockedTodo:
+    'To be reached through the relay, a device must reach the relay itself and run a current version of Ringleaf.',
 });

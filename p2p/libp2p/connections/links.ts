@@ -309,7 +309,10 @@ export class Links {
     this.#strangers.remove(link.connection);
     const links = this.#byMember.get(link.member) ?? [];
     const isRelayed = ({ relay }: Link): number => Number(relay !== undefined);
-    this.#byMember.set(link.member, [...links, link].toSorted((one, other) => isRelayed(one) - isRelayed(other)));
+    this.#byMember.set(
+      link.member,
+      [...links, link].toSorted((one, other) => isRelayed(one) - isRelayed(other)),
+    );
     this.#answerWaiting(link, true);
     this.#init.onReady(link.connection);
     if (links.length > 0) return;

@@ -151,7 +151,10 @@ function othersIn(invite: Invite, kind: 'direct' | 'relay'): readonly (readonly 
     const member = memberOf(address);
     if (member === undefined || member === invite.inviter || (relayOf(address) === member) !== (kind === 'relay'))
       continue;
-    others.set(member, [...(others.get(member) ?? []), kind === 'relay' ? address.decapsulate('/p2p-circuit') : address]);
+    others.set(member, [
+      ...(others.get(member) ?? []),
+      kind === 'relay' ? address.decapsulate('/p2p-circuit') : address,
+    ]);
   }
   return [...others.values()];
 }

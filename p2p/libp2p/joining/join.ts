@@ -85,10 +85,7 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
   let connection: Connection | undefined;
   try {
     const { identity, mdns, log } = request;
-    connection = await findInviter(
-      { invite, self: identity.peerId, ...node.services.addresses, mdns, log },
-      signal,
-    );
+    connection = await findInviter({ invite, self: identity.peerId, ...node.services.addresses, mdns, log }, signal);
     return await askToJoin(connection, invite, request, signal);
   } catch (error) {
     if (error instanceof JoinError) throw error;

@@ -15,12 +15,10 @@
     app.members.filter(({ relay, self, status }) => relay && !self && status !== 'left' && status !== 'removed'),
   );
 
-  $effect(() =>
-    untrack(() => {
-      void form.read();
-      return app.onRefreshed('members', () => void form.read());
-    }),
-  );
+  // The members are replaced at every poll, which also refreshes the number of connections.
+  $effect(() => {
+    if (app.members.length > 0) untrack(() => void form.read());
+  });
 
   async function onchange({ currentTarget: box }: { currentTarget: HTMLInputElement }): Promise<void> {
     await form.switch(box.checked);

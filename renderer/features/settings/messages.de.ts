@@ -32,7 +32,8 @@ export default {
     save: 'Speichern',
     relayTitle: 'Von zu Hause arbeiten',
     relaySwitch: 'Für das Team vermitteln',
-    relayHint: 'Verbindet Geräte in verschiedenen Netzwerken. Wählen Sie ein Gerät, das immer läuft, etwa eines im Büro.',
+    relayHint:
+      'Verbindet Geräte in verschiedenen Netzwerken. Wählen Sie ein Gerät, das immer läuft, etwa eines im Büro.',
     relayElsewhere: '{ $name } vermittelt schon für das Team, dieses Gerät muss es also nicht.',
     relayForward: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter.',
     relayForwardTo: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter ({ $hosts }).',

@@ -26,6 +26,8 @@ const info = (memberId: string, over: Partial<MemberInfo> = {}): MemberInfo => (
   partitionsOwned: 1,
   hintsFor: 0,
   address: null,
+  connection: null,
+  relay: false,
   roundTripMs: null,
   clockOffsetMs: null,
   release: null,
