@@ -34,6 +34,7 @@ export {
   HISTORY_DAYS_MAX,
   HISTORY_VERSIONS_MAX,
 } from './membership/bucket-registry.ts';
+export { KEPT_SETTINGS_ROW } from './membership/local-member.ts';
 export { LEVEL } from './membership/level.ts';
 export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState as Standing } from './membership/local-member.ts';

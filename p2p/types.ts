@@ -70,6 +70,9 @@ export interface BucketSettings {
   readonly merging?: Merging;
 }
 
+/** `admin` also admits, removes, grants and changes settings. `reader` changes nothing. */
+export type Access = 'admin' | 'editor' | 'reader';
+
 export type MemberStatus = 'joining' | 'up' | 'leaving' | 'left' | 'removed';
 export type Liveness = 'alive' | 'suspect' | 'down';
 

@@ -83,7 +83,9 @@ function isKind<K extends Outcome['kind']>(
 }
 
 function isRefusal(outcome: Outcome): outcome is Refusal {
-  return ['bad-request', 'too-large', 'overloaded', 'read-only', 'quarantined', 'unreachable'].includes(outcome.kind);
+  return ['bad-request', 'too-large', 'overloaded', 'read-only', 'forbidden', 'quarantined', 'unreachable'].includes(
+    outcome.kind,
+  );
 }
 
 function refusalError(refusal: Refusal): ApiError {
@@ -96,6 +98,8 @@ function refusalError(refusal: Refusal): ApiError {
       return new ApiError('OVERLOADED', t.phrase('overloaded', { reason: refusal.message }));
     case 'read-only':
       return new ApiError('STORE_READ_ONLY', t.phrase('diskReadOnly', { reason: refusal.message }));
+    case 'forbidden':
+      return new ApiError('FORBIDDEN', refusal.message);
     case 'quarantined':
       return new ApiError('QUARANTINED', t.phrase('quarantined', { reason: refusal.message }));
     case 'unreachable':

@@ -173,7 +173,7 @@ export class CloneDetector {
     const { now } = this.#kernel;
     const { detector } = this.#team;
     if (this.#copySeenMs === undefined || now.nowMs - this.#copySeenMs < QUIET_MS) return;
-    if (!this.#team.peers().some((member) => detector.isConnected(member))) return;
+    if (!this.#team.others().some((member) => detector.isConnected(member))) return;
     this.#copySeenMs = undefined;
     this.#others.clear();
     this.#kernel.emit({ kind: 'trace', event: { kind: 'alone-again' } });

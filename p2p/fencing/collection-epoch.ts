@@ -53,6 +53,9 @@ export class CollectionEpoch {
   minEpoch = 0;
   /** The store was copied or restored, and has not been checked against the team since. */
   wasRestored = false;
+  /** The highest `minEpoch` that a sure peer has reported to this store as a reader's copy, and when one last did. */
+  teamMinEpoch = 0;
+  teamReportedMs = Number.NEGATIVE_INFINITY;
   /** Called when this store is confirmed not to have missed a tombstone collection (state `sure`). */
   onSure: () => void = () => undefined;
   readonly proofs: SignedEpochs;
@@ -128,6 +131,13 @@ export class CollectionEpoch {
     if (minEpoch > this.readEpoch && signed >= minEpoch && this.#state !== 'blank') {
       this.#fallBehind(from);
       return;
+    }
+    // A reader's copy misses collections as a matter of course. `readers/reader-role.ts` then aligns it.
+    if (this.#team.isCopyOnly) {
+      if (!isSure) return;
+      this.teamMinEpoch = Math.max(this.teamMinEpoch, minEpoch);
+      this.teamReportedMs = this.#kernel.now.nowMs;
+      return this.#becomeSure();
     }
     if (isSure && minEpoch <= this.readEpoch) this.ownWrites.recordContact(from);
     this.#catchUp(from, minEpoch);

@@ -11,6 +11,8 @@
  * Messages are bounded in size. A larger difference takes further rounds, which continue as long as each makes
  * progress.
  */
+import type { Statement } from '../access/statement.ts';
+import { decodeStatements } from '../access/statement.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { decodeBucketRecord } from '../membership/bucket-registry.ts';
@@ -19,6 +21,7 @@ import { decodeEach } from '../membership/decode-each.ts';
 import type { Fact, FactName } from '../membership/fact-tree.ts';
 import { encodeFact, factHash } from '../membership/fact-tree.ts';
 import { decodeRecord } from '../membership/member-record.ts';
+import { sendAccessLog } from '../membership/record-delta.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { BRIEFS_MAX, FACT_RANGES, RECORDS_IN_DELTA } from '../wire/limits.ts';
@@ -29,8 +32,11 @@ const SMALL_TEAM_FACTS = 32;
 const DELTA_BYTES_MAX = 256 * 1024;
 
 export interface FactSink {
-  readonly records: (records: readonly MemberRecord[]) => void;
+  readonly records: (from: MemberId, records: readonly MemberRecord[]) => void;
+  readonly statements: (from: MemberId, statements: readonly Statement[]) => void;
   readonly bucket: (record: BucketRecord) => void;
+  /** Called on a reader with settings that an editor or administrator does not share. */
+  readonly unshared: (record: BucketRecord) => void;
 }
 
 export class FactExchange {
@@ -81,14 +87,24 @@ export class FactExchange {
     const wanted = message.facts
       .map(({ name }) => name)
       .filter((name) => differsFrom(known.get(name), theirs.get(name)));
+    if (this.#team.access.isReader(this.#team.self) && this.#team.isSource(from))
+      for (const fact of lacking) if (fact.kind === 'bucket') this.#sink.unshared(fact.record);
     if (lacking.length + wanted.length > 0) this.#sendDelta(from, lacking, wanted);
+  }
+
+  access(from: MemberId, { statements }: MessageOf<'gossip-access'>): void {
+    this.#sink.statements(from, decodeStatements(this.#team.id, statements));
   }
 
   delta(from: MemberId, message: MessageOf<'gossip-delta'>): void {
     const { facts } = this.#team;
     const before = facts.root();
-    this.#sink.records(decodeEach(this.#kernel, from, message.records, (bytes) => decodeRecord(bytes.slice())));
-    for (const record of decodeEach(this.#kernel, from, message.buckets, decodeBucketRecord)) this.#sink.bucket(record);
+    this.#sink.records(
+      from,
+      decodeEach(this.#kernel, from, message.records, (bytes) => decodeRecord(bytes.slice())),
+    );
+    const buckets = this.#team.access.isReader(from) ? [] : message.buckets;
+    for (const record of decodeEach(this.#kernel, from, buckets, decodeBucketRecord)) this.#sink.bucket(record);
     const wanted = message.wanted.flatMap((name) => facts.get(name) ?? []);
     if (wanted.length > 0) this.#sendDelta(from, wanted, []);
     const isProgress = !bytesEqual(before, facts.root());
@@ -103,7 +119,9 @@ export class FactExchange {
   #sendDelta(to: MemberId, facts: readonly Fact[], wanted: readonly FactName[]): void {
     const [records, buckets]: [Uint8Array[], Uint8Array[]] = [[], []];
     let left = DELTA_BYTES_MAX;
+    if (facts.some(({ kind }) => kind === 'access')) sendAccessLog(this.#kernel, this.#team, to);
     for (const fact of facts.slice(0, RECORDS_IN_DELTA)) {
+      if (fact.kind === 'access') continue;
       const bytes = encodeFact(fact);
       left -= bytes.length;
       if (left < 0) break;

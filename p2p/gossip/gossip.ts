@@ -35,7 +35,14 @@ import { Rumours } from './rumours.ts';
 const CONTACTS_PER_MERGING_CHECK = 32;
 
 export type GossipMessage = MessageOf<
-  'heartbeat' | 'gossip-beat' | 'gossip-ranges' | 'gossip-briefs' | 'gossip-delta' | 'gossip-raised' | 'gossip-life'
+  | 'heartbeat'
+  | 'gossip-beat'
+  | 'gossip-ranges'
+  | 'gossip-briefs'
+  | 'gossip-delta'
+  | 'gossip-access'
+  | 'gossip-raised'
+  | 'gossip-life'
 >;
 type Beat = Pick<MessageOf<'gossip-beat'>, 'heartbeat' | 'boot' | 'root' | 'raised' | 'minEpoch' | 'isSure' | 'news'>;
 
@@ -87,6 +94,9 @@ export class Gossip {
       case 'gossip-delta':
         this.exchange.delta(from, message);
         return true;
+      case 'gossip-access':
+        this.exchange.access(from, message);
+        return true;
       case 'gossip-raised':
         this.#fencing.epoch.proofs.take(message.proofs);
         return true;
@@ -102,7 +112,7 @@ export class Gossip {
   #heartbeat(from: MemberId, message: MessageOf<'heartbeat'>): void {
     if (message.member !== from) return;
     this.#receiveHeartbeat(from, from, message.heartbeat, message.boot);
-    if (message.record !== undefined) this.#sink.records([decodeRecord(message.record.slice())]);
+    if (message.record !== undefined) this.#sink.records(from, [decodeRecord(message.record.slice())]);
   }
 
   /** Replies to an exchange initiated by a peer. */
@@ -222,7 +232,7 @@ export class Gossip {
       root: facts.root(),
       raised: readEpoch,
       minEpoch,
-      isSure,
+      isSure: isSure && !this.#team.isCopyOnly,
       news: this.#news(),
     };
   }
@@ -257,6 +267,8 @@ export class Gossip {
 
   #learn(from: MemberId, beat: Beat): void {
     this.#receiveHeartbeat(from, from, beat.heartbeat, beat.boot);
+    // Nothing proves news and epochs, so a reader's are ignored.
+    if (this.#team.access.isReader(from)) return;
     for (const { member, heartbeat, boot, isLost } of beat.news) {
       if (isLost) this.#receiveRumour(from, member, heartbeat, boot);
       else this.#receiveHeartbeat(from, member, heartbeat, boot);

@@ -77,7 +77,7 @@ export class LiveTyping {
     Object.assign(own, { unsaved, seenMs: nowMs, ...(!isAnnounced && { announcedMs: nowMs }) });
     this.#windows.set(id, own);
     const openAt = new Set(others.map(({ member }) => member));
-    for (const member of this.#team.alivePeers()) {
+    for (const member of this.#team.others().filter((other) => this.#team.liveness(other) === 'alive')) {
       if (openAt.has(member)) this.#send(member, own);
       else if (!isAnnounced) this.#send(member, { ...own, unsaved: '' });
     }

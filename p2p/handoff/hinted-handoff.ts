@@ -2,7 +2,7 @@
  * Hinted handoff (Dynamo, 2007, section 4.6). Hints are sent to their target a page at a time, and deleted in one batch
  * once the target has them on disk. A hint that was replaced by a newer one in the meantime is kept.
  *
- * Hints for a member that left or was removed are readdressed to the key's current primaries. The old hint is deleted
+ * Hints for a member that left, was removed or became a reader are readdressed to the key's current primaries. The old hint is deleted
  * only after the new ones are durable.
  */
 import { decodeObject } from '../causality/object-codec.ts';
@@ -54,7 +54,7 @@ export class HintedHandoff {
 
   drain(target: MemberId): void {
     // Hints from a stale store could resurrect deleted values.
-    if (this.#fencing.clones.isStale) return;
+    if (this.#fencing.clones.isStale || this.#team.isCopyOnly) return;
     this.#begin(target, (hint, settle) => this.#deliver(hint, settle));
   }
 
@@ -67,8 +67,12 @@ export class HintedHandoff {
     if (this.#team.departed !== undefined) return;
     this.#kernel.query({ kind: 'hint-targets' }, (answer) => {
       for (const target of answer?.kind === 'hint-targets' ? answer.members : []) {
-        const isGone = this.#team.roster.get(target) !== undefined && !this.#team.roster.isMember(target);
-        if (isGone) this.#begin(target, (hint, settle) => this.#readdress(hint, settle));
+        // Hints for this device itself are the writes that it kept when it became a reader.
+        if (target === this.#team.self) continue;
+        const isGone = this.#team.roster.get(target) !== undefined && !this.#team.isSource(target);
+        // A reader delivers no hints. Its own copy of a key includes them, and that copy is handed over or kept.
+        if (this.#team.isCopyOnly) this.#begin(target, (_, settle) => settle(this.#team.isCopyOnly));
+        else if (isGone) this.#begin(target, (hint, settle) => this.#readdress(hint, settle));
       }
     });
   }

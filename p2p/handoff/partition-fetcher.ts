@@ -188,6 +188,7 @@ export class PartitionFetcher {
     if (this.#team.departed !== undefined) return;
     this.#refresh();
     this.#settle();
+    if (this.#team.isCopyOnly) return;
     for (const peer of this.#team.alivePeers()) {
       if (this.#fetching.size >= SOURCES_AT_ONCE) break;
       if (!this.#fetching.has(peer)) this.#fetch(peer);
@@ -324,7 +325,7 @@ export class PartitionFetcher {
   }
 
   #sources(debt: PendingTransfer, partition: PartitionId): readonly MemberId[] {
-    return sourcesOf(debt, partition, this.#team.self, (member) => this.#team.roster.isMember(member));
+    return sourcesOf(debt, partition, this.#team.self, (member) => this.#team.isSource(member));
   }
 
   #recordOutcome(scope: Scope, peer: MemberId, { partition, isTaken, isOwing }: PartitionOutcome): void {

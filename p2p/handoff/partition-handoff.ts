@@ -105,6 +105,8 @@ export class PartitionHandoff {
     // Wait for contact with the team. Until then this store may lack its member's latest record, and peers would ignore
     // its departure.
     if (this.#isRunning || this.#fencing.clones.isStale || !this.#fencing.epoch.isSure) return;
+    // A reader keeps every key, and hands over in `readers/`.
+    if (this.#team.isCopyOnly) return;
     this.#isRunning = true;
     const round = (): void =>
       this.#round((isGiven) => {
@@ -123,7 +125,7 @@ export class PartitionHandoff {
    */
   #advanceDeparture(isGiven: boolean): void {
     const { departures } = this.#parts;
-    if (!isGiven) {
+    if (!isGiven || this.#team.isCopyOnly) {
       // Offer the versions again later, because offline owners miss those replaced in the meantime.
       this.#offeredTo = undefined;
       departures.lacking = [...this.#lacking];
@@ -353,7 +355,9 @@ export class PartitionHandoff {
 
   /** A leaving member keeps all its data, because it serves requests until it has left. */
   #isOurs(partition: PartitionId, n: number | 'all'): boolean {
-    return this.#parts.departures.isLeaving || this.#team.isOwner(this.#team.self, partition, n);
+    return (
+      this.#parts.departures.isLeaving || this.#team.isCopyOnly || this.#team.isOwner(this.#team.self, partition, n)
+    );
   }
 
   #hasHints(done: (hasHints: boolean) => void): void {

@@ -3,7 +3,16 @@
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import type { IndexEntry } from '../ports.ts';
-import type { BucketName, BucketSettings, Copy, MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
+import type {
+  Access,
+  BucketName,
+  BucketSettings,
+  Copy,
+  MemberId,
+  PartitionId,
+  QuorumSpec,
+  WriteQuorumSpec,
+} from '../types.ts';
 import type { WriteOrigin } from '../write-id.ts';
 
 const KEY_KINDS = ['get', 'put', 'import', 'export', 'history'] as const;
@@ -95,6 +104,12 @@ export type Command =
   /** Hands off all data and leaves the team. `force` leaves immediately, without waiting for the handoff. */
   | { readonly kind: 'leave'; readonly force: boolean }
   | { readonly kind: 'remove-member'; readonly member: MemberId }
+  /** Switches access on: this member becomes the administrator, and the others editors. */
+  | { readonly kind: 'enable-access' }
+  /** With `force`, a new reader hands nothing over, and an open handover ends. */
+  | { readonly kind: 'grant'; readonly member: MemberId; readonly access: Access; readonly force?: boolean }
+  /** Grants a joining device its access. An inviter calls this before it answers, also while access is off. */
+  | { readonly kind: 'admit'; readonly member: MemberId; readonly access: Access }
   /** Sets the names of this device and its user. */
   | { readonly kind: 'rename'; readonly name: string; readonly person: string | undefined }
   | { readonly kind: 'set-bucket'; readonly bucket: BucketName; readonly settings: Partial<BucketSettings> }
@@ -204,6 +219,8 @@ export type Refusal =
   | { readonly kind: 'too-large'; readonly message: string }
   | { readonly kind: 'overloaded'; readonly message: string }
   | { readonly kind: 'read-only'; readonly message: string }
+  /** This member's access does not allow the command. */
+  | { readonly kind: 'forbidden'; readonly message: string }
   /** The store is fenced, for example because another device runs a copy of its data folder. */
   | { readonly kind: 'quarantined'; readonly message: string }
   /**
@@ -419,6 +436,7 @@ export type Outcome =
   /** The departure has started. The member's own record shows its progress. */
   | { readonly kind: 'departing' }
   | { readonly kind: 'removed'; readonly member: MemberId }
+  | { readonly kind: 'granted' }
   | { readonly kind: 'renamed' }
   | { readonly kind: 'forgotten-set' }
   /** `behind` lists the keys whose local copy still lacks the deletion, and `failed` those that the disk refused. */

@@ -42,6 +42,7 @@ export class CoveragePlan {
 
   /** The approximate fraction of a range's rows that the member stores. */
   share(member: MemberId): number {
+    if (member === this.#team.self && this.#team.isCopyOnly) return 1;
     return (this.#most.get(member) ?? 0) / this.#team.partitions;
   }
 

@@ -157,10 +157,17 @@ export class Coverage {
   }
 
   #scan(request: ScanRequest): void {
-    new RangeScan(this.#kernel, this.#team, request, {
-      listingServer: this.#listingServer,
-      read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done),
-    }).start();
+    // Every scan includes this device's rows, so a reader's copy covers the partitions whose owners are offline.
+    const respond: ScanRequest['respond'] = (page) =>
+      request.respond(
+        this.#team.hasCopy && page.partial.length > 0 ? { ...page, partial: [], isMaybeStale: true } : page,
+      );
+    new RangeScan(
+      this.#kernel,
+      this.#team,
+      { ...request, respond },
+      { listingServer: this.#listingServer, read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done) },
+    ).start();
   }
 
   /** Whether this device owns the whole bucket. Peers are still queried for partitions that it has not fetched. */
@@ -253,7 +260,7 @@ export class Coverage {
   /** Partitions for which no primary replied. */
   #unasked(answers: ReadonlyMap<MemberId, unknown>): readonly PartitionId[] {
     const everybody = [this.#team.self, ...this.#team.peers()].every((member) => answers.has(member));
-    if (everybody) return [];
+    if (everybody || (this.#team.hasCopy && answers.has(this.#team.self))) return [];
     const n = this.#team.buckets.narrowestN();
     const partial: PartitionId[] = [];
     for (let partition = 0; partition < this.#team.partitions; partition += 1) {

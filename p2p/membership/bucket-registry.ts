@@ -82,6 +82,11 @@ export class BucketRegistry {
     return true;
   }
 
+  /** Drops a record that only this device has, after it has become a reader. */
+  forget(bucket: BucketName): void {
+    if (this.#records.delete(bucket)) this.revision += 1;
+  }
+
   /**
    * A record for settings restored from a backup. It has version 0, so any user's settings override it. `undefined` if
    * the bucket has settings or the registry is full.

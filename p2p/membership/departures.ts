@@ -13,10 +13,13 @@ import type { MemberRefusal, Outcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId, MemberRecord, OwnStatus } from '../types.ts';
 import type { DurableChanges, DurableChange } from './durable-changes.ts';
+import type { Grants } from './grants.ts';
+import { LAST_ADMIN } from './grants.ts';
 import { sendRecords } from './record-delta.ts';
 import type { TeamState } from './team-state.ts';
 
 export interface DepartureEvents {
+  readonly grants: Grants;
   /** The status that this member declares for itself. */
   readonly status: () => OwnStatus;
   /** Signs and publishes a new status for this member. */
@@ -56,6 +59,7 @@ export class Departures {
    */
   leave(force: boolean): Outcome {
     if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
+    if (this.#on.grants.isLastAdmin) return LAST_ADMIN;
     if (!force && !this.hasSuccessors) {
       const message =
         "No member stays that could take over what this device keeps. Leaving by force keeps it in this device's data folder only.";
@@ -73,9 +77,19 @@ export class Departures {
       respond(refusal);
       return;
     }
-    const { now } = this.#kernel;
-    const { roster, lostStores } = this.#team;
+    const { access, lostStores } = this.#team;
     lostStores.expectRemoval();
+    if (!access.isOn) return this.#signRemoval(member, respond);
+    // The statement removes the member. The removal in its record then says by whom and when.
+    this.#on.grants.change(
+      () => (access.standing(member)?.isRemoved === true ? undefined : { kind: 'remove', member }),
+      (failure) => (failure === undefined ? this.#signRemoval(member, respond) : respond(failure)),
+    );
+  }
+
+  #signRemoval(member: MemberId, respond: (outcome: Outcome) => void): void {
+    const { now } = this.#kernel;
+    const { roster } = this.#team;
     const make = (): DurableChange | undefined => {
       const [known, record] = [roster.get(member), roster.removal(member, now.wallMs)];
       return (
@@ -109,7 +123,7 @@ export class Departures {
 
   /** Whether this member has stopped accepting writes, as coordinator and as replica. */
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#isClosed || this.#team.isCopyOnly;
   }
 
   /** Stops accepting writes, before the final handoff check. */
@@ -125,7 +139,9 @@ export class Departures {
   /** Completes the departure once the new owners have all of this member's data. */
   handedOver(): void {
     if (!this.isLeaving) return;
-    if (this.hasSuccessors) this.#depart();
+    // The other administrators have gone since this member began to leave.
+    if (this.#on.grants.isLastAdmin) this.#stay();
+    else if (this.hasSuccessors) this.#depart();
     else this.#stayIfFirst();
   }
 
@@ -135,8 +151,13 @@ export class Departures {
   }
 
   #stayIfFirst(): void {
+    if (this.#first() === this.#team.self) this.#stay();
+    else this.open();
+  }
+
+  #stay(): void {
     this.open();
-    if (this.#first() === this.#team.self) this.#on.declare('up');
+    this.#on.declare(this.#team.isCopyOnly ? 'joining' : 'up');
   }
 
   #first(): MemberId {
@@ -167,6 +188,7 @@ export class Departures {
     if (this.#isGoing) return;
     this.#isGoing = true;
     this.close();
+    this.#on.grants.resign();
     this.#go();
   }
 

@@ -1,5 +1,6 @@
 /**
- * A small Merkle tree (Merkle, 1987) over the team's shared state, its "facts": the member records and bucket settings.
+ * A small Merkle tree (Merkle, 1987) over the team's shared state, its "facts": the member records, the bucket
+ * settings and the access log.
  * Two members compare roots; if those differ, they compare ranges, and then the facts in differing ranges.
  *
  *     root ── hash of 256 ranges ── range = h(fact 1) ⊕ h(fact 2) ⊕ …
@@ -9,6 +10,7 @@
  * changes are rare and reads frequent.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
+import type { AccessDigest } from '../access/access-log.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
@@ -21,18 +23,20 @@ import type { Roster } from './roster.ts';
 export const FACT_HASH_BYTES = 8;
 const FACT_HASH_WORDS = FACT_HASH_BYTES / 4;
 
-/** `m` followed by a member id, or `b` followed by a bucket name. */
+/** `m` followed by a member id, `b` followed by a bucket name, or `a` for the access log. */
 export type FactName = string;
-type FactKind = 'm' | 'b';
+type FactKind = 'm' | 'b' | 'a';
 
 export type Fact =
   | { readonly kind: 'member'; readonly name: FactName; readonly range: number; readonly record: MemberRecord }
-  | { readonly kind: 'bucket'; readonly name: FactName; readonly range: number; readonly record: BucketRecord };
+  | { readonly kind: 'bucket'; readonly name: FactName; readonly range: number; readonly record: BucketRecord }
+  | { readonly kind: 'access'; readonly name: FactName; readonly range: number; readonly record: AccessDigest };
 
 export class FactTree {
   readonly #roster: Roster;
   readonly #buckets: BucketRegistry;
   #revision = -1;
+  #access: AccessDigest | undefined;
   /** Range hashes of the member records only. Built on first use. */
   #members: Uint32Array | undefined;
   #ranges: Uint8Array = new Uint8Array(FACT_RANGES * FACT_HASH_BYTES);
@@ -84,7 +88,7 @@ export class FactTree {
 
   /** All facts, or those of some ranges. */
   all(ranges?: ReadonlySet<number>): readonly Fact[] {
-    const facts: Fact[] = [];
+    const facts = this.#accessFacts().filter(({ range }) => ranges?.has(range) ?? true);
     for (const record of this.#roster.records())
       if (ranges?.has(memberDigest(record).range) ?? true) facts.push(memberFact(record));
     for (const record of this.#buckets.all())
@@ -93,6 +97,7 @@ export class FactTree {
   }
 
   get(name: FactName): Fact | undefined {
+    if (name === 'a') return this.#accessFacts()[0];
     const rest = name.slice(1);
     const record = name.startsWith('m') ? this.#roster.get(rest) : undefined;
     if (record !== undefined) return memberFact(record);
@@ -100,12 +105,20 @@ export class FactTree {
     return bucket && bucketFact(bucket);
   }
 
+  /** The access log is one fact, and none while access is off. */
+  #accessFacts(): Fact[] {
+    const record = this.#roster.access.digest;
+    return record === undefined ? [] : [{ kind: 'access', name: 'a', range: accessDigest(record).range, record }];
+  }
+
   #refresh(): void {
     const revision = this.#roster.revision + this.#buckets.revision;
-    if (revision === this.#revision) return;
+    if (revision === this.#revision && this.#access === this.#roster.access.digest) return;
     this.#revision = revision;
+    this.#access = this.#roster.access.digest;
     const words = Uint32Array.from((this.#members ??= this.#foldMembers()));
     for (const record of this.#buckets.all()) fold(words, bucketDigest(record));
+    if (this.#access !== undefined) fold(words, accessDigest(this.#access));
     this.#ranges = bytesOf(words);
     this.#root = rootOf(this.#ranges);
     const merging = this.#buckets.all().filter(({ settings }) => settings.merging === 'auto');
@@ -133,7 +146,7 @@ interface Digest {
 }
 
 /** Records are immutable, so their digests are cached for their lifetime. */
-const digests = new WeakMap<MemberRecord | BucketRecord, Digest>();
+const digests = new WeakMap<Fact['record'], Digest>();
 
 function memberDigest(record: MemberRecord): Digest {
   return digests.get(record) ?? digestOf('m', record.member, record, encodeRecord(record));
@@ -141,6 +154,10 @@ function memberDigest(record: MemberRecord): Digest {
 
 function bucketDigest(record: BucketRecord): Digest {
   return digests.get(record) ?? digestOf('b', record.bucket, record, encodeBucketRecord(record));
+}
+
+function accessDigest(record: AccessDigest): Digest {
+  return digests.get(record) ?? digestOf('a', '', record, record.hash);
 }
 
 /** Caches the stripped records, so that their digests are cached too. */
@@ -154,7 +171,7 @@ function withoutMerging(record: BucketRecord): BucketRecord {
   return without;
 }
 
-function digestOf(kind: FactKind, name: string, record: MemberRecord | BucketRecord, content: Uint8Array): Digest {
+function digestOf(kind: FactKind, name: string, record: Fact['record'], content: Uint8Array): Digest {
   const hash = sha256(new ByteWriter().text(`${kind}${name}`).bytes(content).finish());
   const view = new DataView(hash.buffer, hash.byteOffset);
   const words = Array.from({ length: FACT_HASH_WORDS }, (_, word) => view.getUint32(4 * word));
@@ -180,10 +197,11 @@ function bytesOf(words: Iterable<number>): Uint8Array {
 
 /** A `FACT_HASH_BYTES` long hash of the fact's name and content. */
 export function factHash(fact: Fact): Uint8Array {
+  if (fact.kind === 'access') return bytesOf(accessDigest(fact.record).words);
   return bytesOf((fact.kind === 'member' ? memberDigest(fact.record) : bucketDigest(fact.record)).words);
 }
 
-export function encodeFact(fact: Fact): Uint8Array {
+export function encodeFact(fact: Exclude<Fact, { readonly kind: 'access' }>): Uint8Array {
   return fact.kind === 'member' ? encodeRecord(fact.record) : encodeBucketRecord(fact.record);
 }
 

@@ -3,13 +3,18 @@
  *
  *     joining ──all its partitions are fetched──► up
  *     leaving ──all its data is handed off─────► left     see departures.ts
+ *
+ * A reader stays `joining`, so that it enters the ring after a promotion like any new member. Clients see it as `up`.
  */
+import type { AccessDigest } from '../access/access-log.ts';
+import { decodeStatements } from '../access/statement.ts';
 import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMES_PER_BOOT } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Outcome, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { chooseSeed } from '../ring/seed-choice.ts';
 import type {
+  Access,
   Admission,
   BucketName,
   Liveness,
@@ -27,12 +32,14 @@ import { decodeEach } from './decode-each.ts';
 import { Departures } from './departures.ts';
 import type { DurableChange } from './durable-changes.ts';
 import { DurableChanges } from './durable-changes.ts';
+import { Grants, STATEMENT_ROW } from './grants.ts';
 import { addressesToAdvertise } from './listen-addresses.ts';
 import { RecordPersister } from './record-persister.ts';
 import { decodeRecord, encodeRecord } from './member-record.ts';
 import type { PeerStatsSnapshot, PeerStats } from './peer-stats.ts';
 import { isPersonName } from './person-name.ts';
 import { PlacementUpdater } from './placement-updater.ts';
+import { decodeWithLog, isActive } from './roster.ts';
 import type { TeamState } from './team-state.ts';
 
 /** The part of its record that a member decides itself. */
@@ -48,6 +55,8 @@ export interface OwnProfile {
   readonly firstStatus: OwnStatus;
   /** The records received when joining, used on first start. */
   readonly introduced: readonly MemberRecord[];
+  /** The access log received when joining. */
+  readonly statements?: Uint8Array;
 }
 
 export interface MemberSnapshot extends PeerStatsSnapshot {
@@ -58,6 +67,10 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly lastHeardMs: number | undefined;
   readonly partitionsOwned: number;
   readonly address: string | undefined;
+  /** `admin` for everybody while access is off. */
+  readonly access: Access;
+  /** The member was demoted to a reader, and may still hold the last copy of another member's write. */
+  readonly isHandingOver: boolean;
 }
 
 export type Naming = Pick<OwnProfile, 'name' | 'person'>;
@@ -69,6 +82,11 @@ export interface MembershipState {
   readonly removal: Removal | undefined;
   /** Number of connected members. */
   readonly connected: number;
+  readonly isAccessOn: boolean;
+  readonly access: Access;
+  readonly isHandingOver: boolean;
+  /** False while a reader fetches its first copy. */
+  readonly hasCopy: boolean;
 }
 
 export interface MemberParts {
@@ -79,14 +97,19 @@ export interface MemberParts {
   readonly recordSeen: (incarnation: number) => void;
   /** Called when the store is found to have lost data. */
   readonly lost: () => void;
+  /** Called when the members or their access have changed, while access is on. */
+  readonly accessChanged: () => void;
 }
 
 /** Prefixes of the meta rows for member records and bucket settings. */
 export const MEMBER_ROW = 'member/';
 export const BUCKET_ROW = 'bucket/';
+/** Prefix of the meta rows for the bucket settings that only this device had when it became a reader. */
+export const KEPT_SETTINGS_ROW = 'kept/bucket/';
 
 export class LocalMember {
   readonly departures: Departures;
+  readonly grants: Grants;
   readonly #durable: DurableChanges;
   readonly #persister: RecordPersister;
   readonly #placement: PlacementUpdater;
@@ -94,6 +117,8 @@ export class LocalMember {
   readonly #team: TeamState;
   readonly #parts: MemberParts;
   #profile: OwnProfile;
+  /** The access log as of the last update of the placement. */
+  #placedBy: AccessDigest | undefined;
   #renamings = 0;
   #isCompleting = false;
   /** Number of this member's own records waiting to be committed. */
@@ -112,7 +137,13 @@ export class LocalMember {
     this.#durable = new DurableChanges(kernel);
     this.#persister = new RecordPersister(kernel, () => this.#durable.isBusy || this.#declaring > 0);
     this.#placement = new PlacementUpdater(kernel, team);
+    this.grants = new Grants(kernel, team, {
+      durable: this.#durable,
+      persister: this.#persister,
+      changed: () => this.#changed(team.roster.settle()),
+    });
     this.departures = new Departures(kernel, team, {
+      grants: this.grants,
       status: () => this.#status,
       declare: (status) => this.#declare(status),
       declareLeft: (done) => this.#declareDurably('left', () => true, done),
@@ -134,18 +165,37 @@ export class LocalMember {
     const own = records.find(({ member }) => member === self);
     this.#status = own?.said ?? this.#profile.firstStatus;
     this.#listen = addressesToAdvertise(own?.addresses ?? []);
+    this.grants.start(rows(STATEMENT_ROW), this.#profile.statements);
     this.#team.roster.offer(records);
     this.#changed(this.#team.roster.offer(this.#profile.introduced));
-    for (const member of this.#team.peers()) this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
+    for (const member of this.#team.others()) this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
     if (this.#team.departed === undefined) this.#declare(this.#status);
   }
 
+  /** Merges the records and the access log of a hello. */
+  offerCredentials(from: MemberId, bytes: Uint8Array): void {
+    const { records, log } = decodeWithLog(bytes);
+    const statements = decodeStatements(this.#team.id, log);
+    // Either may depend on the other: a record on the grant that admits it, and the log on its signer's record.
+    this.grants.offer(from, statements);
+    this.offer(from, records);
+    this.grants.offer(from, statements);
+  }
+
   /** Merges records from a peer, and drops those that fail verification. */
-  offer(records: readonly MemberRecord[]): void {
-    const news = this.#team.roster.offer(records);
+  offer(from: MemberId, records: readonly MemberRecord[]): void {
+    const isTrusted = !this.#team.access.isOn || this.#team.isSource(from);
+    const news = this.#team.roster.offer(isTrusted ? records : records.flatMap((record) => this.#backed(record)));
     const own = news.find(({ member }) => member === this.#team.self);
     if (news.length > 0) this.#changed(news);
     if (own !== undefined && this.#team.departed === undefined) this.#contradict(own);
+  }
+
+  /** The part of a record that the access log backs. Nothing else is taken from a reader or a stranger. */
+  #backed(record: MemberRecord): readonly MemberRecord[] {
+    const { access } = this.#team;
+    if (access.standing(record.member)?.isRemoved === true) return [record];
+    return access.excludes(record.member) ? [] : [{ ...record, removal: undefined, status: record.said }];
   }
 
   /**
@@ -191,6 +241,13 @@ export class LocalMember {
     this.#durable.change(make, (refusal) => done(refusal ?? kept));
   }
 
+  /** Moves settings that the team lacks out of this reader's view. The team's own then arrive by gossip. */
+  withdrawBucket(record: BucketRecord): void {
+    this.#team.buckets.forget(record.bucket);
+    this.#persister.keep(`${KEPT_SETTINGS_ROW}${record.bucket}`, encodeBucketRecord(record));
+    this.#persister.keep(`${BUCKET_ROW}${record.bucket}`, undefined);
+  }
+
   #keepBucket(record: BucketRecord): void {
     this.#persister.keep(`${BUCKET_ROW}${record.bucket}`, encodeBucketRecord(record));
   }
@@ -225,13 +282,19 @@ export class LocalMember {
     this.#addresses.set(member, address);
   }
 
+  /** Goes back to `joining`, because this store has become a reader's copy. */
+  rejoin(): void {
+    if (this.#status === 'up' && this.#team.departed === undefined) this.#declare('joining');
+  }
+
   /** Ends joining. Call once all of this member's partitions are fetched. */
   complete(): void {
     if (this.#status !== 'joining' || this.#team.departed !== undefined || this.#isCompleting) return;
+    if (this.#team.isCopyOnly) return;
     this.#isCompleting = true;
     this.#declareDurably(
       'up',
-      () => this.#status === 'joining',
+      () => this.#status === 'joining' && !this.#team.isCopyOnly,
       () => {
         this.#isCompleting = false;
       },
@@ -244,7 +307,20 @@ export class LocalMember {
 
   standing(): MembershipState {
     const connected = this.#team.roster.all().filter(({ member }) => this.#team.detector.isConnected(member)).length;
-    return { status: this.status, removal: this.#team.roster.get(this.#team.self)?.removal, connected };
+    const { access, roster, self, isCopyOnly, hasCopy } = this.#team;
+    return {
+      status: this.#shown(self, this.status),
+      removal: roster.get(self)?.removal,
+      connected,
+      isAccessOn: access.isOn,
+      access: access.of(self),
+      isHandingOver: access.isHandingOver(self),
+      hasCopy: hasCopy || !isCopyOnly,
+    };
+  }
+
+  #shown(member: MemberId, status: MemberStatus): MemberStatus {
+    return status === 'joining' && this.#team.access.isReader(member) ? 'up' : status;
   }
 
   snapshot(): readonly MemberSnapshot[] {
@@ -252,8 +328,11 @@ export class LocalMember {
     return this.#team.roster.all().map((record) => {
       const isSelf = record.member === this.#team.self;
       const heardMs = isSelf ? undefined : this.#team.detector.lastHeardMs(record.member);
+      const status = this.#shown(record.member, record.status);
       return {
-        record,
+        record: status === record.status ? record : { ...record, status },
+        access: this.#team.access.of(record.member),
+        isHandingOver: isActive(status) && this.#team.access.isHandingOver(record.member),
         liveness: this.#team.liveness(record.member),
         heartbeat: this.#team.heartbeats.of(record.member),
         lastHeardMs: heardMs === undefined ? undefined : Math.max(0, this.#kernel.now.nowMs - heardMs),
@@ -342,7 +421,8 @@ export class LocalMember {
   #changed(news: readonly MemberRecord[]): void {
     if (news.some(({ status }) => status === 'removed')) this.#team.lostStores.expectRemoval();
     for (const record of news) {
-      const { member, status, incarnation } = record;
+      const { member, incarnation } = record;
+      const status = this.#shown(member, record.status);
       const { row, bytes } = rowOf(record);
       this.#persister.keep(row, bytes);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'member', member, status, incarnation } });
@@ -352,12 +432,16 @@ export class LocalMember {
       }
     }
     this.#team.departed = this.#departure();
-    this.#placement.update(news.some(({ member }) => member === this.#team.self));
+    const { access, self } = this.#team;
+    this.grants.settle();
+    this.#placement.update(news.some(({ member }) => member === self) || this.#placedBy !== access.digest);
+    this.#placedBy = access.digest;
     const peers = this.#team
-      .peers()
+      .others()
       .map((member) => ({ member, addresses: this.#team.roster.get(member)?.addresses ?? [] }));
     this.#kernel.emit({ kind: 'introduce', peers });
     this.#kernel.notify(() => ({ kind: 'members' }));
+    if (access.isOn) this.#parts.accessChanged();
   }
 
   /** The `left` status is taken from local state only, since peers may have an outdated record. */

@@ -1,5 +1,6 @@
 /**
- * Tracks stores that disappeared without a handoff: those of removed devices, and of devices that restarted empty.
+ * Tracks stores that disappeared without a handoff: those of devices that were removed, demoted to readers, or that
+ * restarted empty.
  * Their copies are gone, so fewer owners have a write than acknowledged it.
  *
  *     w = 2     ada ✓    ben ✓    cleo    dan       a write is acknowledged
@@ -113,7 +114,10 @@ export class LostStores {
     };
     const staying = new Set(after.members.map(({ member }) => member));
     const begunAnew = before.members.filter(
-      ({ member }) => !staying.has(member) && !removed.has(member) && roster.get(member)?.said === 'joining',
+      ({ member }) =>
+        !staying.has(member) &&
+        !removed.has(member) &&
+        (roster.get(member)?.said === 'joining' || roster.access.isReader(member)),
     );
     const lost = [...[...removed].filter(isTaken), ...begunAnew.map(({ member }) => member)];
     if (lost.length === 0) {

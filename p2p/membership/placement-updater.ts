@@ -29,7 +29,7 @@ export class PlacementUpdater {
     this.#team = team;
   }
 
-  /** @param isOwn Whether this member's own record changed. */
+  /** @param isOwn Whether this member's own record or the access log changed. */
   update(isOwn: boolean): void {
     const { now } = this.#kernel;
     const team = this.#team;
@@ -74,11 +74,13 @@ export class PlacementUpdater {
     return false;
   }
 
-  /** A departed member forms a ring of its own, so that it can still read its data. */
+  /** Readers are in no ring. A departed member forms a ring of its own, so that it can still read its data. */
   #records(): readonly MemberRecord[] {
     const { roster, self, departed } = this.#team;
     const own = roster.get(self);
-    return departed === undefined || own === undefined ? roster.all() : [{ ...own, status: 'up' }];
+    return departed === undefined || own === undefined
+      ? roster.all().filter(({ member }) => !roster.access.isReader(member))
+      : [{ ...own, status: 'up' }];
   }
 }
 

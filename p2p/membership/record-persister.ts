@@ -10,7 +10,7 @@ export class RecordPersister {
   readonly #kernel: Kernel;
   readonly #isChanging: () => boolean;
   /** The latest uncommitted bytes of each row. */
-  readonly #unsaved = new Map<string, Uint8Array>();
+  readonly #unsaved = new Map<string, Uint8Array | undefined>();
   #isWaiting = false;
 
   /**
@@ -22,7 +22,8 @@ export class RecordPersister {
     this.#isChanging = isChanging;
   }
 
-  keep(row: string, bytes: Uint8Array): void {
+  /** @param bytes `undefined` deletes the row. */
+  keep(row: string, bytes: Uint8Array | undefined): void {
     this.#unsaved.set(row, bytes);
     this.#save([[row, bytes]]);
   }
@@ -32,7 +33,7 @@ export class RecordPersister {
     this.#unsaved.delete(row);
   }
 
-  #save(rows: readonly (readonly [string, Uint8Array])[]): void {
+  #save(rows: readonly (readonly [string, Uint8Array | undefined])[]): void {
     this.#kernel.commit(
       rows.map(([name, bytes]) => ({ kind: 'meta', name, bytes })),
       ({ ok }) => {

@@ -1,9 +1,11 @@
 /**
  * The verified and merged member records, from which the ring is derived. Each record's `status` is computed here from
- * the whole set.
+ * the whole set, and from the access log once access is on.
  */
+import { AccessLog } from '../access/access-log.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
+import { compareText } from '../bytes/text-order.ts';
 import type { Signer } from '../ports.ts';
 import type { MemberId, MemberRecord, MemberStatus, Team } from '../types.ts';
 import { isAuthentic, outlivesRemoval, removeMember } from './admission.ts';
@@ -14,11 +16,14 @@ import { decodeRecord, encodeRecord, mergeRecords, RECORD_BYTES_MAX, subsumes } 
 export const MEMBERS_MAX = 20_000;
 /** Records in one set of credentials: a chain of admissions is short. */
 const CREDENTIALS_MAX = 64;
+/** Leaves room for the rest of a hello, which has at most 64 KiB. */
+const WITH_LOG_BYTES_MAX = 60 * 1_024;
 /** Space for a record's signature and removal, including the known admissions. */
 const STATEMENTS_BYTES_MAX = 8 * 1_024;
 
 export class Roster {
   readonly team: Team;
+  readonly access: AccessLog;
   readonly #signer: Signer;
   /** Incremented whenever a record changes. */
   revision = 0;
@@ -31,6 +36,10 @@ export class Roster {
     this.team = team;
     this.#signer = signer;
     this.#records = records;
+    this.access = new AccessLog(team.id, signer, {
+      seniority: (a, b) => this.seniority(a, b),
+      isMember: (member) => this.isMember(member),
+    });
   }
 
   get size(): number {
@@ -72,8 +81,51 @@ export class Roster {
       for (const { member } of accepted) news.add(member);
       waiting = waiting.filter((record) => !accepted.includes(record));
     }
-    if (news.size > 0) this.#settle(news);
+    return news.size > 0 ? this.settle(news) : [];
+  }
+
+  /**
+   * Recomputes every status from the whole set, so that arrival order does not matter. Call after the access log has
+   * changed. Returns the records that changed.
+   */
+  settle(news = new Set<MemberId>()): readonly MemberRecord[] {
+    const records = this.all();
+    // Without any removal, no admission can be void.
+    const isAnyRemoved = records.some(({ removal }) => removal !== undefined);
+    this.access.resolve();
+    for (const record of records) {
+      const isOut = this.access.isOn
+        ? this.access.excludes(record.member)
+        : isAnyRemoved && (record.removal !== undefined || !this.#isAdmitted(record));
+      const status = isOut ? 'removed' : record.said;
+      if (status === record.status) continue;
+      this.#set(record, { ...record, status });
+      news.add(record.member);
+    }
     return [...news].flatMap((member) => this.#records.get(member) ?? []);
+  }
+
+  /**
+   * Orders members by their admission, the founder first. An admission counts as no earlier than its signer's, so nobody
+   * gains seniority by backdating.
+   */
+  seniority(a: MemberId, b: MemberId): number {
+    const [first, second] = [this.#admittedAt(a), this.#admittedAt(b)];
+    return first.at === second.at ? first.depth - second.depth || compareText(a, b) : first.at < second.at ? -1 : 1;
+  }
+
+  /** `at` is infinite if the member's admissions do not lead to the founder. */
+  #admittedAt(member: MemberId): { readonly at: number; readonly depth: number } {
+    let at = Number.NEGATIVE_INFINITY;
+    let next = member;
+    for (let depth = 0; depth < CREDENTIALS_MAX; depth += 1) {
+      if (next === this.team.founder) return { at, depth };
+      const admission = this.#records.get(next)?.admission;
+      if (admission === undefined) break;
+      at = Math.max(at, admission.at);
+      next = admission.by;
+    }
+    return { at: Number.POSITIVE_INFINITY, depth: 0 };
   }
 
   /**
@@ -103,7 +155,16 @@ export class Roster {
       record = this.#records.get(record.admission.by);
     }
     // Strip removals: verifying them needs the remover's chain, which gossip delivers later.
-    return encodeRecords(chain.map((one) => ({ ...one, removal: undefined })));
+    return this.withLog(chain.map((one) => ({ ...one, removal: undefined })));
+  }
+
+  /**
+   * Encodes records for a hello, followed by the access log if it fits. A peer thus hears of a change of access before
+   * any other message.
+   */
+  withLog(records: readonly MemberRecord[]): Uint8Array {
+    const [encoded, log] = [encodeRecords(records), this.access.encode()];
+    return encoded.length + log.length > WITH_LOG_BYTES_MAX ? encoded : new ByteWriter().raw(encoded).raw(log).finish();
   }
 
   /** The records that prove a member's removal to it. Empty if it was not removed. */
@@ -139,20 +200,6 @@ export class Roster {
     this.onChange(before, after);
   }
 
-  /** Recomputes every status from the whole set, so that arrival order does not matter. */
-  #settle(news: Set<MemberId>): void {
-    const records = this.all();
-    // Without any removal, no admission can be void.
-    const isAnyRemoved = records.some(({ removal }) => removal !== undefined);
-    for (const record of records) {
-      const isOut = isAnyRemoved && (record.removal !== undefined || !this.#isAdmitted(record));
-      const status = isOut ? 'removed' : record.said;
-      if (status === record.status) continue;
-      this.#set(record, { ...record, status });
-      news.add(record.member);
-    }
-  }
-
   /** Whether every admission on the path to the founder survives any removal of its signer. */
   #isAdmitted(record: MemberRecord): boolean {
     const passed = new Set<MemberId>();
@@ -184,9 +231,14 @@ export function encodeRecords(records: readonly MemberRecord[]): Uint8Array {
   return writer.finish();
 }
 
-/** @throws MalformedError */
-export function decodeRecords(bytes: Uint8Array): readonly MemberRecord[] {
-  return readParts(bytes, CREDENTIALS_MAX).map(decodeRecord);
+/** Decodes the result of `withLog`. @throws MalformedError */
+export function decodeWithLog(bytes: Uint8Array): {
+  readonly records: readonly MemberRecord[];
+  readonly log: Uint8Array;
+} {
+  const reader = new ByteReader(bytes);
+  const records = readParts(reader, CREDENTIALS_MAX).map(decodeRecord);
+  return { records, log: reader.raw(reader.left) };
 }
 
 /**
@@ -194,7 +246,10 @@ export function decodeRecords(bytes: Uint8Array): readonly MemberRecord[] {
  * @throws MalformedError if the list itself is malformed.
  */
 export function decodeTeamRecords(bytes: Uint8Array): readonly MemberRecord[] {
-  return readParts(bytes, MEMBERS_MAX).flatMap((part) => {
+  const reader = new ByteReader(bytes);
+  const parts = readParts(reader, MEMBERS_MAX);
+  reader.end();
+  return parts.flatMap((part) => {
     try {
       return [decodeRecord(part)];
     } catch (error) {
@@ -204,11 +259,9 @@ export function decodeTeamRecords(bytes: Uint8Array): readonly MemberRecord[] {
   });
 }
 
-function readParts(bytes: Uint8Array, partsMax: number): readonly Uint8Array[] {
-  const reader = new ByteReader(bytes);
+function readParts(reader: ByteReader, partsMax: number): readonly Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (let left = reader.varint(partsMax); left > 0; left -= 1)
     parts.push(reader.bytes(RECORD_BYTES_MAX + STATEMENTS_BYTES_MAX));
-  reader.end();
   return parts;
 }

@@ -3,6 +3,7 @@
  * bucket settings and the failure detector.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
+import type { AccessLog } from '../access/access-log.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { compareText } from '../bytes/text-order.ts';
 import type { Seal } from '../causality/context-token.ts';
@@ -46,6 +47,7 @@ export class TeamState implements Team {
   /** Authenticates the context tokens given to clients. */
   readonly seal: Seal;
   readonly roster: Roster;
+  readonly access: AccessLog;
   readonly buckets = new BucketRegistry();
   /** The Merkle tree that gossip compares. */
   readonly facts: FactTree;
@@ -63,6 +65,10 @@ export class TeamState implements Team {
   ringChangedMs = Number.NEGATIVE_INFINITY;
   /** Set once this member has left or been removed. It then serves only its local data. */
   departed: 'left' | 'removed' | undefined;
+  /** Set while this store is a reader's copy, which serves no peer. See `readers/reader-role.ts`. */
+  isCopyOnly = false;
+  /** Whether that copy has had every key of the team at some time. */
+  hasCopy = false;
   readonly #kernel: Kernel;
   #view:
     | {
@@ -84,6 +90,7 @@ export class TeamState implements Team {
     this.signer = signer;
     this.seal = sealOf(team);
     this.roster = roster ?? new Roster(team, signer);
+    this.access = this.roster.access;
     this.facts = new FactTree(this.roster, this.buckets);
     this.slots = slots ?? new MemberSlots();
     this.heartbeats = new Heartbeats(this.slots);
@@ -113,7 +120,7 @@ export class TeamState implements Team {
     return this.roster.get(member)?.machine ?? member;
   }
 
-  /** The peers that are currently considered alive. */
+  /** The members of `peers` that are currently considered alive. */
   alivePeers(): readonly MemberId[] {
     return this.peers().filter((member) => this.liveness(member) === 'alive');
   }
@@ -123,7 +130,23 @@ export class TeamState implements Team {
     return this.departed === undefined && this.roster.isMember(member);
   }
 
+  /** Whether the member is active and no reader, so that data may be taken from it. */
+  isSource(member: MemberId): boolean {
+    return this.roster.isMember(member) && !this.access.isReader(member);
+  }
+
+  /** The other members that take part in replication: all but the readers. */
   peers(): readonly MemberId[] {
+    return this.others().filter((member) => !this.access.isReader(member));
+  }
+
+  /** The other members that were demoted to readers and have not yet handed over. */
+  handingOver(): readonly MemberId[] {
+    return this.others().filter((member) => this.access.isHandingOver(member));
+  }
+
+  /** The other members, including readers. */
+  others(): readonly MemberId[] {
     return this.departed === undefined ? this.roster.members().filter((member) => member !== this.self) : [];
   }
 

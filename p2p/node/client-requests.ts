@@ -24,10 +24,12 @@ import type { Coverage } from '../listing/coverage.ts';
 import type { BucketRecord } from '../membership/bucket-registry.ts';
 import { isSettings } from '../membership/bucket-registry.ts';
 import { GOING, outOfTeam } from '../membership/departures.ts';
+import { NOT_ADMIN } from '../membership/grants.ts';
 import type { LocalMember } from '../membership/local-member.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { PARTS_BUCKET } from '../ports.ts';
 import { isOneEnough, isPossible, quorumSize } from '../quorum/quorum-size.ts';
+import type { ReaderRole } from '../readers/reader-role.ts';
 import type { GetCoordinator } from '../reads/get-coordinator.ts';
 import type { HistoryReader } from '../reads/history-reader.ts';
 import type { Reading } from '../reads/get-request.ts';
@@ -64,6 +66,7 @@ export interface ClientParts {
   readonly histories: HistoryReader;
   readonly members: LocalMember;
   readonly antiEntropy: AntiEntropy;
+  readonly reader: ReaderRole;
   readonly dotAllocator: DotAllocator;
   readonly confirmations: Confirmations;
   readonly mergePresence: MergePresence;
@@ -73,14 +76,20 @@ export interface ClientParts {
   readonly owesKey: (ref: KeyRef) => boolean;
 }
 
-/** Commands that a quarantined member refuses. */
+/** Commands that a reader refuses. A quarantined member also refuses `GRANTS`. */
 const WRITES: ReadonlySet<Command['kind']> = new Set(['put', 'import', 'import-bucket', 'set-bucket']);
+const GRANTS: ReadonlySet<Command['kind']> = new Set(['enable-access', 'grant', 'admit']);
 
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 
 /** Commands that a member refuses once it is out of the team. */
-const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set(['put', 'set-bucket', 'import', 'import-bucket', 'repair']);
+const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set([...WRITES, ...GRANTS, 'repair']);
 
+const READER: Refusal = { kind: 'forbidden', message: 'This device may only read.' };
+const PROMOTED: Refusal = {
+  kind: 'quarantined',
+  message: 'This device could only read until now. It takes changes once it has caught up with the team.',
+};
 const OVERLOADED: Refusal = { kind: 'overloaded', message: 'too many requests are under way; try again' };
 /** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
 const WHOLE_READS_PER_PEER = 16;
@@ -221,11 +230,16 @@ export class ClientRequests {
       case 'forget':
         return forgetVersions(this.#team, this.#parts.replica, command.keys, respond);
       case 'repair':
+        if (this.#team.isCopyOnly) return this.#parts.reader.followNow(respond);
         return repairNow(this.#team, this.#parts.antiEntropy, command.bucket, respond);
       case 'leave':
         return respond(this.#parts.members.departures.leave(command.force));
       case 'remove-member':
         return this.#parts.members.departures.remove(command.member, respond);
+      case 'enable-access':
+      case 'grant':
+      case 'admit':
+        return this.#parts.members.grants.execute(command, respond);
       case 'rename':
         return respond(this.#parts.members.rename(command));
     }
@@ -241,12 +255,14 @@ export class ClientRequests {
     return requests < requestsMax && hasBytes && hasKeys ? undefined : OVERLOADED;
   }
 
-  /** Refuses what this member may not do while it is quarantined, leaving or out of the team. */
+  /** Refuses what this member may not do while it is a reader, quarantined, leaving or out of the team. */
   #refuseState({ kind }: Command): Refusal | MemberRefusal | undefined {
-    const { departed } = this.#team;
-    if (this.#fencing.isQuarantined && WRITES.has(kind)) return { kind: 'quarantined', message: this.#fencing.reason };
+    const { departed, access, self, isCopyOnly } = this.#team;
     if (!NEEDS_TEAM.has(kind)) return undefined;
+    if (departed === undefined && WRITES.has(kind) && access.isReader(self)) return READER;
+    if (this.#fencing.isQuarantined && kind !== 'repair') return { kind: 'quarantined', message: this.#fencing.reason };
     if (departed !== undefined) return outOfTeam(departed);
+    if (isCopyOnly) return WRITES.has(kind) ? PROMOTED : undefined;
     return this.#parts.members.departures.isClosed ? GOING : undefined;
   }
 
@@ -371,11 +387,16 @@ export class ClientRequests {
   }
 
   #setBucket({ bucket, settings: change }: CommandOf<'set-bucket'>, respond: (outcome: Outcome) => void): void {
-    const { buckets, self } = this.#team;
+    const { access, buckets, self } = this.#team;
     let refusal = badRequest('the team keeps no more settings of buckets');
     const propose = (): BucketRecord | undefined => {
       const settings = { ...buckets.settings(bucket), ...change };
       const { n, r, w, historyVersions, historyDays } = settings;
+      // An editor makes folders, which gives a bucket its first settings.
+      if (access.of(self) !== 'admin' && buckets.get(bucket) !== undefined) {
+        refusal = NOT_ADMIN;
+        return undefined;
+      }
       if (isSettings(settings) && isPossible(r, n) && isPossible(w, n)) return buckets.next(bucket, change, self);
       refusal = badRequest(
         `n=${n}, r=${r}, w=${w}, historyVersions=${historyVersions}, historyDays=${historyDays} do not go together`,

@@ -13,7 +13,6 @@ import type { Effect, Event, StoreAnswer, StoreFailure, StoreQuery, Token } from
 import { PendingMap } from '../kernel/pending-map.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { MemberSnapshot, OwnProfile, MembershipState } from '../membership/local-member.ts';
-import { encodeRecords } from '../membership/roster.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Clock, Gate, Random, Signer, Store, Transport } from '../ports.ts';
 import { CorruptRecordError, hintBytesAtMost, PARTS_BUCKET, StoreReadOnlyError, totalHintBytes } from '../ports.ts';
@@ -168,16 +167,17 @@ export class Driver {
     this.#feed({ kind: 'follow', buckets });
   }
 
-  /** Whether this member is a primary of the key once all joins and leaves have completed. */
+  /** Whether this member is a primary of the key once all joins and leaves have completed, or a reader. */
   owns(bucket: BucketName, key: string): boolean {
     const { team } = this.#node.core;
     const { partition } = team.keyRef(bucket, key);
-    return team.pendingPlacement.isPrimary(team.self, partition, team.buckets.settings(bucket).n);
+    return team.isCopyOnly || team.pendingPlacement.isPrimary(team.self, partition, team.buckets.settings(bucket).n);
   }
 
   /** Whether `owns` is true for every key of the bucket. */
   ownsAll(bucket: BucketName): boolean {
-    const { self, partitions, pendingPlacement, buckets } = this.#node.core.team;
+    const { self, partitions, pendingPlacement, buckets, isCopyOnly } = this.#node.core.team;
+    if (isCopyOnly) return true;
     const { n } = buckets.settings(bucket);
     for (let partition = 0; partition < partitions; partition += 1)
       if (!pendingPlacement.isPrimary(self, partition, n)) return false;
@@ -213,6 +213,11 @@ export class Driver {
 
   records(): readonly MemberRecord[] {
     return this.#node.core.team.roster.all();
+  }
+
+  /** The access log, for a joining device. Empty while access is off. */
+  statements(): Uint8Array {
+    return this.#node.core.team.access.encode();
   }
 
   /** Empty when the member is not known. */
@@ -515,7 +520,7 @@ export class Driver {
 /** Empty unless the member was removed. */
 function verdictOf({ roster }: TeamState, member: MemberId): Uint8Array {
   const records = roster.verdict(member);
-  return records.length === 0 ? new Uint8Array() : encodeRecords(records);
+  return records.length === 0 ? new Uint8Array() : roster.withLog(records);
 }
 
 function storeFailed(token: Token, error: unknown): Event {

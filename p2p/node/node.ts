@@ -24,7 +24,11 @@ import { ListingServer } from '../listing/listing-server.ts';
 import type { OwnProfile } from '../membership/local-member.ts';
 import { BUCKET_ROW, MEMBER_ROW, LocalMember } from '../membership/local-member.ts';
 import { PARTING_ROW } from '../membership/partings.ts';
-import { decodeRecords } from '../membership/roster.ts';
+import { takeHandover } from '../readers/handover-server.ts';
+import { KeptWrites } from '../readers/kept-writes.ts';
+import { isTakenFromReader } from '../readers/reader-filter.ts';
+import { ReaderRole } from '../readers/reader-role.ts';
+import { ReaderSync } from '../readers/reader-sync.ts';
 import { GetCoordinator } from '../reads/get-coordinator.ts';
 import { HistoryReader } from '../reads/history-reader.ts';
 import { AntiEntropy } from '../repair/anti-entropy.ts';
@@ -84,7 +88,15 @@ export interface NodeLoad {
 const SLEPT_MS = 3_000;
 
 /** Prefixes of the meta rows that a node is started with. */
-export const REMEMBERED_ROWS = [MEMBER_ROW, BUCKET_ROW, OWNERSHIP_ROW, COLLECTION_ROWS, PARTING_ROW, 'self/'] as const;
+export const REMEMBERED_ROWS = [
+  MEMBER_ROW,
+  BUCKET_ROW,
+  OWNERSHIP_ROW,
+  COLLECTION_ROWS,
+  PARTING_ROW,
+  'self/',
+  'access/',
+] as const;
 
 export class Node {
   readonly core: Core;
@@ -101,6 +113,7 @@ export class Node {
   readonly diskReserve: DiskReserve;
   readonly votes: CollectionVotes;
   readonly tombstoneCollector: TombstoneCollector;
+  readonly #reader: ReaderRole;
   readonly #liveTyping: LiveTyping;
   readonly #changeFeed: ChangeFeed;
   readonly #turns: ExchangeTurns;
@@ -139,9 +152,13 @@ export class Node {
       this.#takePart();
     };
     this.#changeFeed = new ChangeFeed(kernel, team);
+    const kept = new KeptWrites(kernel, team.self);
     const replica: Replica = new Replica(kernel, team, fencing, reserve, {
       changed: (partition) => trees.changed(partition),
-      committed: (ref) => this.#changeFeed.committed(ref),
+      committed: (ref) => {
+        this.#changeFeed.committed(ref);
+        kept.committed(ref);
+      },
       damaged: (ref) => this.corruptionRepair.found(ref),
       replaced: (ref) => this.corruptionRepair.replaced(ref),
       dropped: (seen) => this.#dotAllocator.keyDropped(seen),
@@ -162,13 +179,15 @@ export class Node {
     const isHanding = (peer: string): boolean => this.#hintedHandoff.isHanding(peer);
     const owes = (scope: Scope, partition: PartitionId): boolean => this.partitionFetcher.isPending(scope, partition);
     this.#turns = new ExchangeTurns(kernel, team.self);
+    const walk = new MerkleDiff(kernel, trees);
+    const repair = new KeyRepair(kernel, team, fencing, replica, this.#versions);
     this.antiEntropy = new AntiEntropy(kernel, team, fencing, {
       turns: this.#turns,
       isHanding,
       isSettled: (member) => this.#gossip.liveness.isSettled(member),
       trees,
-      walk: new MerkleDiff(kernel, trees),
-      repair: new KeyRepair(kernel, team, fencing, replica, this.#versions),
+      walk,
+      repair,
       contact: greet,
       isFetching: (scope, partition) => this.partitionFetcher.isFetching && owes(scope, partition),
     });
@@ -187,6 +206,7 @@ export class Node {
       firstIncarnation: () => fencing.clones.firstIncarnation,
       recordSeen: (incarnation) => fencing.clones.recordSeen(incarnation),
       lost: () => this.partitionFetcher.lost(),
+      accessChanged: () => this.#reader.update(),
     });
     this.partitionFetcher = new PartitionFetcher(
       kernel,
@@ -232,9 +252,22 @@ export class Node {
       departures: this.members.departures,
       contact: greet,
     });
+    this.#reader = new ReaderRole(kernel, team, fencing, {
+      members: this.members,
+      sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer: this.#replicaServer, kept }),
+      kept,
+      replica,
+      isSettled: (member) => this.#gossip.liveness.isSettled(member),
+      promoted: () => {
+        this.partitionFetcher.lost();
+        this.#takePart();
+      },
+    });
     this.#gossip = new Gossip(kernel, team, fencing, {
-      records: (records) => this.members.offer(records),
+      records: (from, records) => this.members.offer(from, records),
+      statements: (from, statements) => this.members.grants.offer(from, statements),
       bucket: (record) => this.members.offerBucket(record),
+      unshared: (record) => this.#reader.unshared(record),
     });
     const gets = new GetCoordinator(kernel, team, fencing, {
       readRepair: new ReadRepair(kernel, team, replica),
@@ -270,6 +303,7 @@ export class Node {
       }),
       histories: this.#histories,
       members: this.members,
+      reader: this.#reader,
       antiEntropy: this.antiEntropy,
       dotAllocator: this.#dotAllocator,
       confirmations: this.confirmations,
@@ -290,6 +324,7 @@ export class Node {
     this.core.fencing.epoch.start(remembered, isNew);
     this.core.fencing.clones.start(remembered);
     this.core.team.lostStores.start(remembered, !remembered.some(({ name }) => name.startsWith(MEMBER_ROW)));
+    this.#reader.start(remembered);
     this.members.start(remembered);
     this.core.team.partings.start(remembered, this.core.team.self, this.core.team.peers());
     this.core.fencing.clones.settle();
@@ -370,7 +405,7 @@ export class Node {
       case 'follow':
         return this.#changeFeed.follow(event.buckets);
       case 'credentials':
-        return this.members.offer(decodeRecords(event.bytes));
+        return this.members.offerCredentials(event.from, event.bytes);
       case 'wake':
         return this.#wake();
     }
@@ -410,13 +445,17 @@ export class Node {
     message: Exclude<Message, GossipMessage | MessageOf<'batch'>>,
     requests: CountedRequest[],
   ): void {
-    if (this.#isOfExchange(message)) this.#turns.extend(from, message.kind.endsWith('-reply'));
+    const isReader = this.core.team.access.isReader(from);
+    if (isReader && !isTakenFromReader(message)) return this.#refuseReader(from, message);
+    if (!isReader && this.#isOfExchange(message)) this.#turns.extend(from, message.kind.endsWith('-reply'));
     if (message.kind === 'replicate' && this.#isHint(message)) this.#turns.serve(from);
     if ('readEpoch' in message && this.core.fencing.epoch.isBefore(message.readEpoch))
       return this.#refuse(from, message);
     if (message.kind === 'probe') return this.core.kernel.send(from, 'quorum', { kind: 'probe-reply', id: message.id });
     if (message.kind === 'merging') return this.mergePresence.receive(from, message);
-    if (message.kind === 'typing') return this.#liveTyping.receive(from, message);
+    // Windows save what their teammates type, so a reader may only say which keys it has open.
+    if (message.kind === 'typing')
+      return this.#liveTyping.receive(from, isReader ? { ...message, unsaved: '' } : message);
     if (message.kind === 'follow' || message.kind === 'changed') return this.#changeFeed.receive(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
     if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
@@ -450,7 +489,18 @@ export class Node {
 
   /** Every handler calls `answer`, now or in a later step. */
   #serve(from: string, request: CountedRequest, answer: Answer): void {
+    const { team } = this.core;
+    // The sender may have been demoted while its request waited.
+    if (team.access.isReader(from) && !isTakenFromReader(request)) return answer();
+    if (team.isCopyOnly) return this.#reader.serve(request, answer);
     switch (request.kind) {
+      case 'hand-over':
+        return takeHandover(
+          { team, replica: this.#replica, departures: this.members.departures },
+          from,
+          request,
+          answer,
+        );
       case 'read':
         return this.#replicaServer.read(from, request, answer);
       case 'replicate':
@@ -506,14 +556,14 @@ export class Node {
    */
   #refuse(
     from: string,
-    message: MessageOf<'replicate' | 'read-reply' | 'fetch-keys-reply' | 'versions-reply' | 'reap'>,
+    message: MessageOf<'replicate' | 'hand-over' | 'read-reply' | 'fetch-keys-reply' | 'versions-reply' | 'reap'>,
   ): void {
     this.core.kernel.emit({
       kind: 'trace',
       event: { kind: 'rejected', from, reason: `${message.kind} of before a reaping` },
     });
     this.#gossip.contact(from);
-    const isAwaited = message.kind === 'replicate' && message.id !== 0;
+    const isAwaited = (message.kind === 'replicate' || message.kind === 'hand-over') && message.id !== 0;
     if (isAwaited)
       this.core.kernel.send(from, 'quorum', {
         kind: 'replicate-reply',
@@ -522,6 +572,13 @@ export class Node {
         notOwner: false,
       });
     else if (message.kind.endsWith('-reply')) this.core.kernel.abandon(from, message.id);
+  }
+
+  /** Drops data from a reader. An unchanged program sends it only until gossip has told it of its demotion. */
+  #refuseReader(from: string, message: Message): void {
+    const { kernel } = this.core;
+    kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: `${message.kind} of a reader` } });
+    if (message.kind.endsWith('-reply') && 'id' in message) kernel.abandon(from, message.id);
   }
 
   /** Starts the work that was waiting for disk space, or for confirmation that the store is up to date. */
@@ -550,6 +607,8 @@ export class Node {
         this.#gossip.contact(member);
         this.core.peerStats.query(member);
         this.diskReserve.connected(member);
+        if (this.core.team.access.isReader(member)) break;
+        this.#reader.peerConnected(member);
         this.#changeFeed.peerConnected(member);
         this.#versions.peerConnected(member);
         this.#versionOffers.peerConnected(member);
@@ -580,6 +639,7 @@ export class Node {
         this.core.fencing.clonedMembers.set(member, now.nowMs);
         break;
       case 'refused-as-copy':
+        if (this.core.team.access.isReader(member)) break;
         this.core.fencing.clones.markCloned(`${member} sees two runs of this member`);
         break;
     }

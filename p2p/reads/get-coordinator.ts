@@ -40,6 +40,7 @@ import { showsValue, visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { MemberId } from '../types.ts';
 import type { GetRequest } from './get-request.ts';
+import { withReadersCopy } from './own-copy.ts';
 import type { StrayCopy } from './stray-copies.ts';
 import { findStrayCopies } from './stray-copies.ts';
 
@@ -115,7 +116,9 @@ export class GetCoordinator {
     });
   }
 
-  coordinate(request: GetRequest, isSecond = false): void {
+  coordinate(asked: GetRequest, isSecond = false): void {
+    const { isCopyOnly } = this.#team;
+    const request = isCopyOnly && !isSecond ? withReadersCopy(this.#team, this.#parts.replicaServer, asked) : asked;
     const overlap = overlapSize(
       this.#team.buckets.settings(request.ref.bucket).w,
       this.#team.preferenceList(request.ref).primaries.length,
@@ -140,7 +143,7 @@ export class GetCoordinator {
       isHedged: false,
       readEpoch: this.#fencing.epoch.readEpoch,
       own: undefined,
-      localCheck: tally.isOutstanding(this.#team.self) ? 'over' : 'not begun',
+      localCheck: isCopyOnly || tally.isOutstanding(this.#team.self) ? 'over' : 'not begun',
       strays: [],
       search: 'not begun',
       stopSearch: () => undefined,
@@ -535,11 +538,12 @@ export class GetCoordinator {
     return objects.reduce(merge, EMPTY_OBJECT);
   }
 
-  /** Includes this device while a primary is offline, so that it can read its own writes. */
+  /** Includes this device while a primary is offline, so that it can read its own writes. A reader's copy never counts. */
   #targetsOf(request: GetRequest): readonly Target[] {
     const list = this.#team.preferenceList(request.ref);
     const targets = chooseTargets(list, (member) => this.#team.liveness(member), request.sloppy);
     const away = list.primaries.find((member) => this.#team.liveness(member) !== 'alive');
+    if (this.#team.isCopyOnly) return targets.filter(({ member }) => member !== this.#team.self);
     if (!request.sloppy || away === undefined || targets.some(({ member }) => member === this.#team.self))
       return targets;
     return [...targets, { member: this.#team.self, role: 'fallback', standsFor: away }];

@@ -2,7 +2,7 @@
  * Reads the local copy of a key without contacting peers, so that the user sees it immediately, even offline. Peers may
  * have a later write, so a normal read should follow.
  */
-import { liveSiblings, superseded } from '../causality/key-object.ts';
+import { EMPTY_OBJECT, liveSiblings, superseded } from '../causality/key-object.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -11,7 +11,7 @@ import { quorumSize } from '../quorum/quorum-size.ts';
 import { visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, QuorumSpec } from '../types.ts';
-import type { Reading } from './get-request.ts';
+import type { GetRequest, Reading } from './get-request.ts';
 
 export interface OwnCopies {
   readonly replicaServer: ReplicaServer;
@@ -54,4 +54,30 @@ export function readOwnCopy(
       away: absentOwners(team, settings, primaries),
     });
   });
+}
+
+/** Makes a reader's request fall back on its own copy if too few owners reply, unless the request is strict. */
+export function withReadersCopy(team: TeamState, replicaServer: ReplicaServer, request: GetRequest): GetRequest {
+  const { ref, acceptsStale, respond } = request;
+  return {
+    ...request,
+    respond: (outcome) => {
+      if (outcome.kind !== 'unreachable' || !acceptsStale) return respond(outcome);
+      replicaServer.readHere(ref, (held) => {
+        // Only a complete copy can say that a key does not exist.
+        if (typeof held === 'string' || (held === undefined && !team.hasCopy)) return respond(outcome);
+        const stored = held?.object ?? EMPTY_OBJECT;
+        const object = visibleSiblings(team, ref, stored);
+        respond({
+          kind: 'reading',
+          object,
+          hidden: superseded(stored, object),
+          replies: [{ member: team.self, role: 'fallback', standsFor: undefined }],
+          needed: outcome.needed,
+          evidence: 0,
+          away: outcome.silent ?? [],
+        });
+      });
+    },
+  };
 }

@@ -38,7 +38,7 @@ export class PendingVersions {
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): readonly Owed[] {
     const rows = remembered.filter(({ name }) => name.startsWith(OWED_VERSIONS_ROW)).map(({ bytes }) => bytes);
     const all = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => this.#decode(bytes));
-    const mayCome = ({ from }: Owed): boolean => this.#team.roster.isMember(from);
+    const mayCome = ({ from }: Owed): boolean => this.#team.isSource(from);
     const [left, gone] = [all.filter(mayCome), all.filter((owed) => !mayCome(owed))];
     for (const owed of left) this.#rows.add(rowOf(owed));
     if (gone.length > 0)

@@ -258,7 +258,9 @@ export class VersionTransfer {
   }
 
   #isOurs({ bucket, partition }: KeyRef): boolean {
-    return this.#team.isOwner(this.#team.self, partition, this.#team.buckets.settings(bucket).n);
+    return (
+      this.#team.isCopyOnly || this.#team.isOwner(this.#team.self, partition, this.#team.buckets.settings(bucket).n)
+    );
   }
 }
 

@@ -89,13 +89,18 @@ export class CollectionVotes {
     }
   }
 
-  /** Voting requires that neither side is stale or behind, and that both see the same members. */
+  /**
+   * Voting requires that neither side is stale or behind, and that both see the same members. A demoted device that is
+   * still handing over could bring a deleted value back.
+   */
   #isFit({ team, readEpoch, minEpoch }: CollectionProposal): boolean {
     const { departed } = this.#team;
     const { clones } = this.#fencing;
     const isHere = departed === undefined && !this.#fencing.isQuarantined && !clones.isStale;
     return (
       isHere &&
+      !this.#team.isCopyOnly &&
+      this.#team.handingOver().length === 0 &&
       !this.#fencing.epoch.isBefore(readEpoch) &&
       minEpoch <= this.#fencing.epoch.readEpoch &&
       bytesEqual(team, teamOf(this.#team))

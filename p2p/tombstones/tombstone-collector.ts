@@ -112,7 +112,8 @@ export class TombstoneCollector {
   }
 
   #propose(refs: readonly KeyRef[], done: () => void): void {
-    const offline = refs.length === 0 ? [] : this.others().filter((member) => this.#team.liveness(member) !== 'alive');
+    const away = this.others().filter((member) => this.#team.liveness(member) !== 'alive');
+    const offline = refs.length === 0 ? [] : [...away, ...this.#team.handingOver()];
     if (refs.length === 0 || offline.length > 0) {
       this.#blockedBy = offline;
       done();

@@ -42,6 +42,8 @@ export const MESSAGES_IN_BATCH = 256;
 export const BATCH_BYTES = 256 * 1024;
 export const KEYS_IN_FETCH = 64;
 export const KEYS_IN_REAP = 512;
+/** Statements of the access log in one message. The largest single one fits. */
+export const STATEMENTS_BYTES = 512 * 1024;
 export const PROOFS_IN_MESSAGE = 64;
 /** Objects read concurrently for one reply. Each takes memory even if it does not fit in the reply. */
 export const OBJECTS_AT_ONCE = 4;

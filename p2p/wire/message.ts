@@ -194,6 +194,11 @@ export const messages = {
     background,
   ),
   'versions-offer-reply': reply(71, { id }),
+  /** Another member's write, from a device that was demoted to a reader. Answered by `replicate-reply`. */
+  'hand-over': request(79, { id, bucket, key, sibling: object, readEpoch }, ({ sibling }) => ({
+    ...background(),
+    bytes: sibling.length,
+  })),
   /** Asks whether the receiver has all data that survived the removal of these members. */
   'lost-stores': request(68, { id, removed: list(member, limits.MEMBERS_IN_LIST) }, background),
   'lost-stores-reply': reply(69, { id, isOver: flag }),
@@ -319,6 +324,8 @@ export const messages = {
     isPassedOn: flag,
     signature: optional(bytes(bounds.SIGNATURE_BYTES_MAX)),
   }),
+  /** Statements of the access log, parents first. */
+  'gossip-access': gossip(78, { statements: bytes(limits.STATEMENTS_BYTES) }),
   /** Members' signed tombstone collection epochs. */
   'gossip-raised': gossip(63, {
     proofs: list(struct({ member, epoch, signature: bytes(bounds.SIGNATURE_BYTES_MAX) }), limits.PROOFS_IN_MESSAGE),

@@ -268,11 +268,22 @@ export class PutCoordinator {
     put.requestIds.push(id);
   }
 
+  /** Readers get no hints and acknowledge nothing. They fetch file parts, and whatever they miss, by themselves. */
+  #sendToReaders({ request: { ref }, changed, readEpoch }: Put): void {
+    const { access, detector } = this.#team;
+    if (!access.isOn || changed === undefined || ref.bucket === PARTS_BUCKET) return;
+    const copy = { bucket: ref.bucket, key: ref.key, object: changed.bytes, standsFor: undefined, readEpoch };
+    for (const member of detector.connectedMembers())
+      if (access.isReader(member) && this.#team.isPeer(member))
+        this.#kernel.send(member, 'bulk', { kind: 'replicate', id: 0, asPrimary: false, ...copy });
+  }
+
   #committed(put: Put, result: CommitResult): void {
     if (put.changed === undefined) {
       // The write was refused, or timed out waiting for the lock. Nothing was stored anywhere.
       if (!result.ok) this.#refuse(put, { kind: 'read-only', message: result.message });
     } else if (result.ok) {
+      this.#sendToReaders(put);
       this.#acked(put, this.#team.self);
     } else {
       this.#dotAllocator.renewActor();

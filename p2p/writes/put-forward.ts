@@ -178,6 +178,7 @@ export function replyOf(id: number, outcome: WriteOutcome | Refusal): MessageOf<
     case 'too-large':
       return { ...reply, outcome: 'too-large', message: outcome.message };
     case 'read-only':
+    case 'forbidden':
     case 'quarantined':
     case 'overloaded':
       return { ...reply, outcome: 'read-only', message: outcome.message };

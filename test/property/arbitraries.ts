@@ -331,6 +331,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },
     plain,
   ),
+  'gossip-access': fc.record({ statements: bytes() }, plain),
+  'hand-over': fc.record({ id, bucket, key, sibling: bytes(), readEpoch: epoch }, plain),
   'gossip-raised': fc.record({ proofs: list(fc.record({ member, epoch, signature: bytes() }, plain)) }, plain),
   'reap-reply': fc.record(
     { id, highest: epoch, agreed: fc.uniqueArray(fc.nat(511)).map((numbers) => numbers.sort((a, b) => a - b)) },

@@ -13,7 +13,7 @@ import { decodeObject, decodeSibling, encodeObject, encodeSibling } from '../../
 import { decodeBucketRecord, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import { writeKnown } from '../../p2p/membership/known-admissions.ts';
 import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.ts';
-import { decodeRecords, encodeRecords } from '../../p2p/membership/roster.ts';
+import { decodeWithLog, encodeRecords } from '../../p2p/membership/roster.ts';
 import { decodeTeam, encodeTeam } from '../../p2p/membership/team.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import {
@@ -43,7 +43,11 @@ const codecs: readonly Codec[] = [
     name: 'credentials',
     value: fc.array(memberRecord, { maxLength: 3 }),
     encode: encodeRecords,
-    decode: (bytes) => decodeRecords(bytes),
+    decode: (bytes) => {
+      const { records, log } = decodeWithLog(bytes);
+      if (log.length > 0) throw new MalformedError('an access log follows');
+      return records;
+    },
   },
   { name: 'team', value: team, encode: encodeTeam, decode: decodeTeam },
   { name: 'bucket record', value: bucketRecord, encode: encodeBucketRecord, decode: decodeBucketRecord },

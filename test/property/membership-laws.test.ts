@@ -7,7 +7,7 @@ import { admitMember, outlivesRemoval, removeMember } from '../../p2p/membership
 import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
 import { Heartbeats } from '../../p2p/membership/heartbeats.ts';
 import { mergeRecords, recordBody, subsumes } from '../../p2p/membership/member-record.ts';
-import { decodeRecords, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
+import { decodeWithLog, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
 import type { MemberRecord, OwnStatus } from '../../p2p/types.ts';
 import { bucketRecord, memberRecord } from './arbitraries.ts';
 import {
@@ -241,7 +241,7 @@ test('MB-5 credentials can be verified with only the team id', () => {
   );
   for (const member of NAMES) {
     const stranger = new Roster(team, signerOf('zoe'));
-    stranger.offer(decodeRecords(roster.credentials(member)));
+    stranger.offer(decodeWithLog(roster.credentials(member)).records);
     assert.ok(stranger.isMember(member), member);
   }
 });
@@ -318,9 +318,9 @@ test('MB-15 a removed member accepts the proof of its removal, and others have n
   roster.offer(records);
   remove(roster, 'cleo', 9);
   const told = new Roster(team, signerOf('cleo'));
-  told.offer(decodeRecords(roster.credentials('cleo')));
+  told.offer(decodeWithLog(roster.credentials('cleo')).records);
   assert.ok(told.isMember('cleo'));
-  told.offer(decodeRecords(encodeRecords(roster.verdict('cleo'))));
+  told.offer(decodeWithLog(encodeRecords(roster.verdict('cleo'))).records);
   assert.equal(told.get('cleo')?.status, 'removed');
   assert.equal(told.get('cleo')?.removal?.by, 'dan');
   assert.deepEqual(

@@ -64,9 +64,12 @@ export class GossipMember {
       firstIncarnation: () => this.core.fencing.clones.firstIncarnation,
       recordSeen: (incarnation) => this.core.fencing.clones.recordSeen(incarnation),
       lost: () => undefined,
+      accessChanged: () => undefined,
     });
     this.gossip = new Gossip(this.core.kernel, this.core.team, this.core.fencing, {
-      records: (some) => this.desk.offer(some),
+      records: (from, some) => this.desk.offer(from, some),
+      statements: () => undefined,
+      unshared: () => undefined,
       bucket: (record) => this.desk.offerBucket(record),
     });
   }

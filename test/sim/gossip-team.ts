@@ -118,12 +118,12 @@ export class GossipTeam {
     const record = gossipRecord(this.team, name);
     const [admitter] = this.members.values();
     if (admitter === undefined) throw new Error('nobody admits');
-    admitter.at(this.nowMs, () => admitter.desk.offer([record]));
+    admitter.at(this.nowMs, () => admitter.desk.offer(name, [record]));
     const member = this.#add(name);
     this.#acquaint(member, this.#lives());
-    member.at(this.nowMs, () => member.desk.offer([record]));
+    member.at(this.nowMs, () => member.desk.offer(name, [record]));
     // Peers accept the new member by its credentials, which include its record.
-    this.#connect(name, [...this.members.keys()], (peer) => peer.at(this.nowMs, () => peer.desk.offer([record])));
+    this.#connect(name, [...this.members.keys()], (peer) => peer.at(this.nowMs, () => peer.desk.offer(name, [record])));
     this.#start(member);
     return name;
   }

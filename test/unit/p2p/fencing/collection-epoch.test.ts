@@ -37,7 +37,7 @@ function leaves({ core, members }: Node, member: string): void {
     addresses: [],
     admission,
   } as const;
-  members.offer([signRecord(unsigned, fakeSigner(member))]);
+  members.offer(member, [signRecord(unsigned, fakeSigner(member))]);
 }
 
 function beatAt(node: Node, nowMs: number): void {

@@ -22,7 +22,12 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   const { node, answer } = trio();
   const { team, kernel, fencing } = node.core;
   Object.assign(kernel, { random: new SeededRandom(1, 'contacts') });
-  const gossip = new Gossip(kernel, team, fencing, { records: () => undefined, bucket: () => undefined });
+  const gossip = new Gossip(kernel, team, fencing, {
+    records: () => undefined,
+    statements: () => undefined,
+    bucket: () => undefined,
+    unshared: () => undefined,
+  });
   team.buckets.merge(ours);
   const buckets = new BucketRegistry();
   buckets.merge(theirs);

@@ -68,7 +68,7 @@ test('MB-16 a returning member joins despite old records of its leaving', () => 
   const own = node.core.team.roster.get('ada');
   const said = own?.incarnation ?? 0;
   assert.deepEqual([own?.status, said > 7, node.core.team.departed], ['joining', true, undefined]);
-  node.members.offer([recordOf('ada', said + 13, 'left')]);
+  node.members.offer('ben', [recordOf('ada', said + 13, 'left')]);
   assert.deepEqual(
     [node.core.team.roster.get('ada')?.status, node.core.team.roster.get('ada')?.incarnation],
     ['joining', said + 14],

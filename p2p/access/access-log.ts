@@ -1,0 +1,222 @@
+/**
+ * The access log: a grow-only set of signed statements, from which everybody's access follows (`standings.ts`). While
+ * it is empty, access is off and every member may do everything. See docs/design/access.md.
+ *
+ *     enable by Ada ◄── grant by Ada: Ben is an administrator ◄── grant by Ben: Cleo is a reader ◄── confirm by Cleo
+ *
+ * A set cannot tell a concurrent statement from one that a changed program backdates. A member therefore confirms each
+ * loss of access, and afterwards nobody takes a statement from it that ignores its confirmation. An unchanged program
+ * never signs such a statement, so this rule keeps no honest members from agreeing.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8Encode } from '../bytes/utf8.ts';
+import type { Signer } from '../ports.ts';
+import type { Access, MemberId } from '../types.ts';
+import type { Standing, Standings } from './standings.ts';
+import { standingsOf } from './standings.ts';
+import type { Seniority } from './statement-graph.ts';
+import { StatementGraph } from './statement-graph.ts';
+import type { Claim, Statement } from './statement.ts';
+import { encodeStatements, PARENTS_MAX, signStatement, STATEMENTS_MAX } from './statement.ts';
+
+/** The log's view of the member records. */
+export interface Members {
+  readonly seniority: Seniority;
+  readonly isMember: (member: MemberId) => boolean;
+}
+
+/** The log as gossip compares it. A new object follows each change. */
+export interface AccessDigest {
+  readonly hash: Uint8Array;
+}
+
+/** Most statements that are taken from a signer that is no administrator, so that it cannot fill the log. */
+const UNAUTHORIZED_MAX = 128;
+
+export class AccessLog {
+  /** `undefined` while access is off. */
+  digest: AccessDigest | undefined;
+  readonly #team: string;
+  readonly #signer: Signer;
+  readonly #members: Members;
+  readonly #graph = new StatementGraph();
+  /** Each signer's statements, in the order of their arrival. */
+  readonly #signed = new Map<MemberId, Statement[]>();
+  /** Everybody whom a statement makes an administrator, whether or not that statement counts. */
+  readonly #everAdmins = new Set<MemberId>();
+  #standings: Standings = new Map();
+  /** The members that were admitted apart, and who has listed each in its confirmation. */
+  #listed = new Map<MemberId, MemberId[]>();
+
+  constructor(team: string, signer: Signer, members: Members) {
+    this.#team = team;
+    this.#signer = signer;
+    this.#members = members;
+  }
+
+  get isOn(): boolean {
+    return this.#graph.size > 0;
+  }
+
+  get isFull(): boolean {
+    return this.#graph.size >= STATEMENTS_MAX;
+  }
+
+  of(member: MemberId): Access {
+    return this.isOn ? (this.#standings.get(member)?.access ?? 'editor') : 'admin';
+  }
+
+  isReader(member: MemberId): boolean {
+    return this.#standings.get(member)?.access === 'reader';
+  }
+
+  /** `undefined` if no statement that counts names the member. */
+  standing(member: MemberId): Standing | undefined {
+    return this.#standings.get(member);
+  }
+
+  /** Whether the member was demoted to a reader, and may still hold the last copy of another member's write. */
+  isHandingOver(member: MemberId): boolean {
+    const standing = this.#standings.get(member);
+    return standing?.access === 'reader' && !standing.isForced && this.unconfirmed(member) !== undefined;
+  }
+
+  /** The statement that set the member's access, unless the member has confirmed it or is an administrator. */
+  unconfirmed(member: MemberId): Statement | undefined {
+    const standing = this.#standings.get(member);
+    if (standing === undefined || standing.isRemoved || standing.access === 'admin') return undefined;
+    return this.#confirmations(member).some(({ of }) => of === standing.setBy.id) ? undefined : standing.setBy;
+  }
+
+  /**
+   * Whether the log excludes the member. One that no statement names was admitted before its inviter heard that access
+   * is on, and stays if an editor or administrator lists it. A device waits for that listing before it excludes itself.
+   */
+  excludes(member: MemberId): boolean {
+    const standing = this.#standings.get(member);
+    if (standing !== undefined) return standing.isRemoved;
+    const listers = this.#listed.get(member);
+    if (listers === undefined) return member !== this.#signer.member;
+    return listers.every((lister) => this.isReader(lister) || this.excludes(lister));
+  }
+
+  /** Parents precede their children. */
+  statements(): readonly Statement[] {
+    return this.#graph.all();
+  }
+
+  encode(): Uint8Array {
+    return encodeStatements(this.statements());
+  }
+
+  /** Signs a statement that follows all known ones. It takes effect once passed to `offer`. */
+  sign(claim: Claim): Statement {
+    const own = this.#signed.get(this.#signer.member)?.at(-1)?.id ?? [];
+    const known = claim.kind === 'confirm' ? [claim.of] : this.#heads();
+    return signStatement(this.#team, this.#signer, [...new Set([own, known].flat())].slice(0, PARENTS_MAX), claim);
+  }
+
+  /**
+   * Adds the authentic statements, which may be in any order. Returns those that are new.
+   * @param from The peer that sent them. `undefined` for this member's own, and for those that it has stored.
+   */
+  offer(statements: readonly Statement[], from?: MemberId): readonly Statement[] {
+    const added: Statement[] = [];
+    let waiting = statements;
+    for (let before = -1; added.length > before;) {
+      before = added.length;
+      const left: Statement[] = [];
+      for (const statement of waiting) {
+        if (this.#graph.get(statement.id) !== undefined) continue;
+        if (!this.#graph.hasParentsOf(statement) || (from !== undefined && !this.#takes(statement, from)))
+          left.push(statement);
+        else if (this.#signer.verify(statement.by, statement.body, statement.signature))
+          added.push(this.#add(statement));
+      }
+      waiting = left;
+      // The new statements may authorize the signers of those that are left.
+      if (added.length > before) this.resolve();
+    }
+    if (added.length > 0) this.digest = { hash: sha256(utf8Encode(this.#ids().sort().join())) };
+    return added;
+  }
+
+  /** Derives everybody's access again. Call when seniority may have changed. */
+  resolve(): void {
+    if (!this.isOn) return;
+    this.#standings = standingsOf(this.#graph, this.#members.seniority);
+    this.#listed = new Map();
+    for (const [lister, { isEarlier }] of this.#standings) {
+      const [first] = isEarlier ? this.#confirmations(lister) : [];
+      for (const member of first?.members ?? [])
+        this.#listed.set(member, [...(this.#listed.get(member) ?? []), lister]);
+    }
+  }
+
+  #add(statement: Statement): Statement {
+    const { by } = statement;
+    this.#graph.add(statement);
+    this.#signed.set(by, [...(this.#signed.get(by) ?? []), statement]);
+    if (statement.kind === 'enable') this.#everAdmins.add(by);
+    if (statement.kind === 'resign' || (statement.kind === 'grant' && statement.access === 'admin'))
+      this.#everAdmins.add(statement.member);
+    return statement;
+  }
+
+  /** Whether to take a statement from a peer. Taking it does not make it count. */
+  #takes(statement: Statement, from: MemberId): boolean {
+    const { by } = statement;
+    const sender = this.#standings.get(from);
+    if (this.isFull || sender?.isRemoved === true) return false;
+    if (!this.isOn) return statement.kind === 'enable' && this.#members.isMember(by) && this.#members.isMember(from);
+    if (from !== by && sender?.access === 'admin') return true;
+    if (statement.kind === 'enable') return this.#mayEnable(by, from);
+    if (statement.kind !== 'confirm' && !this.#everAdmins.has(by)) return false;
+    // An editor passes on what it took before it heard of the signer's confirmation.
+    if (from !== by && sender?.access === 'editor') return true;
+    const signer = this.#standings.get(by);
+    if (signer === undefined || signer.isRemoved) return false;
+    if (signer.access !== 'admin' && (this.#signed.get(by)?.length ?? 0) >= UNAUTHORIZED_MAX && !this.#isDue(statement))
+      return false;
+    return this.#confirmations(by).every((confirmation) => this.#graph.precedes(confirmation, statement));
+  }
+
+  /** Whether the statement is the confirmation that its signer owes. */
+  #isDue(statement: Statement): boolean {
+    return statement.kind === 'confirm' && this.unconfirmed(statement.by)?.id === statement.of;
+  }
+
+  /**
+   * A second `enable` comes from a member that had not heard of the first. If the log does not name that member, the
+   * sender must be an editor that had not heard of it either.
+   */
+  #mayEnable(by: MemberId, from: MemberId): boolean {
+    const isUnaware = (member: MemberId): boolean => {
+      const standing = this.#standings.get(member);
+      return standing?.isEarlier === true && !standing.isRemoved && !this.#signed.has(member);
+    };
+    return this.#standings.has(by) ? isUnaware(by) : isUnaware(from) && !this.isReader(from);
+  }
+
+  #confirmations(member: MemberId): readonly Extract<Statement, { readonly kind: 'confirm' }>[] {
+    return (this.#signed.get(member) ?? []).filter((statement) => statement.kind === 'confirm');
+  }
+
+  /**
+   * The statements without successors, those of administrators first. Confirmations are left out, so that no
+   * administrator's statement depends on one that a peer refuses.
+   */
+  #heads(): readonly string[] {
+    const statements = this.statements().filter(({ kind }) => kind !== 'confirm');
+    const parents = new Set(statements.flatMap((statement) => statement.parents));
+    const rank = ({ by }: Statement): number => Number(this.of(by) !== 'admin');
+    return statements
+      .filter(({ id }) => !parents.has(id))
+      .sort((a, b) => rank(a) - rank(b))
+      .map(({ id }) => id);
+  }
+
+  #ids(): string[] {
+    return this.statements().map(({ id }) => id);
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * This member's part in the access log (`access/access-log.ts`): it signs the statements that its user asks for or that
+ * it owes, and stores those of its peers.
+ */
+import type { Claim, Statement } from '../access/statement.ts';
+import { decodeStatement, decodeStatements, encodeStatement, NAMED_MAX } from '../access/statement.ts';
+import type { Command, Outcome, Refusal } from '../kernel/commands.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { MemberId } from '../types.ts';
+import { decodeEach } from './decode-each.ts';
+import type { DurableChange, DurableChanges } from './durable-changes.ts';
+import { sendAccessLog } from './record-delta.ts';
+import type { RecordPersister } from './record-persister.ts';
+import type { TeamState } from './team-state.ts';
+
+/** Prefix of the meta rows that hold one statement each. */
+export const STATEMENT_ROW = 'access/statement/';
+
+export interface GrantParts {
+  readonly durable: DurableChanges;
+  readonly persister: RecordPersister;
+  /** Called when the log has changed, to update the members' statuses and the ring. */
+  readonly changed: () => void;
+}
+
+type AccessCommand = Extract<Command, { readonly kind: 'enable-access' | 'grant' | 'admit' }>;
+
+export const NOT_ADMIN: Refusal = { kind: 'forbidden', message: 'Only an administrator of the team may do this.' };
+export const LAST_ADMIN: Refusal = badRequest(
+  'A team always keeps an administrator. Make another device an administrator first.',
+);
+
+export class Grants {
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #parts: GrantParts;
+  /** Devices admitted while access is off, whose records may not have arrived yet. */
+  readonly #arriving = new Set<MemberId>();
+
+  constructor(kernel: Kernel, team: TeamState, parts: GrantParts) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#parts = parts;
+  }
+
+  /** @param introduced The log that came with this member's admission. */
+  start(rows: readonly Uint8Array[], introduced: Uint8Array | undefined): void {
+    const { id, self, access } = this.#team;
+    access.offer(decodeEach(this.#kernel, self, rows, (bytes) => decodeStatement(id, bytes)));
+    const lists = decodeEach(this.#kernel, self, introduced ? [introduced] : [], (bytes) =>
+      decodeStatements(id, bytes),
+    );
+    this.#keep(access.offer(lists.flat()));
+  }
+
+  /** Merges a peer's statements. */
+  offer(from: MemberId, statements: readonly Statement[]): void {
+    const { access, roster } = this.#team;
+    const wasOn = access.isOn;
+    const added = access.offer(statements, from);
+    const [first] = added;
+    if (first === undefined) return;
+    this.#keep(added);
+    // The statuses still date from before this log, so they show which members were admitted apart.
+    if (!wasOn && !added.some(({ by }) => by === this.#team.self)) {
+      const known = new Set([...roster.members(), ...this.#arriving]);
+      const members = [...known].filter((member) => access.standing(member) === undefined).slice(0, NAMED_MAX);
+      if (access.standing(this.#team.self)?.isEarlier === true) this.#sign({ kind: 'confirm', of: first.id, members });
+    }
+    this.#parts.changed();
+  }
+
+  /** Signs what this member owes after a change of the team. A reader confirms in `readers/reader-role.ts`. */
+  settle(): void {
+    const { access, roster, self, departed } = this.#team;
+    if (!access.isOn || departed !== undefined) return;
+    if (access.of(self) === 'editor') this.confirm();
+    if (access.of(self) !== 'admin') return;
+    // Naming the members that were admitted apart keeps them in the team if their inviter is demoted later.
+    for (const member of roster.members())
+      if (access.standing(member) === undefined) this.#sign({ kind: 'grant', member, access: 'editor', force: false });
+  }
+
+  /** Confirms the statement that set this member's access, unless it has done so. */
+  confirm(): void {
+    const statement = this.#team.access.unconfirmed(this.#team.self);
+    if (statement === undefined) return;
+    this.#sign({ kind: 'confirm', of: statement.id, members: [] });
+    this.#kernel.notify(() => ({ kind: 'members' }));
+  }
+
+  /** Whether this member is the only administrator of a team that has other members. */
+  get isLastAdmin(): boolean {
+    const { access, self } = this.#team;
+    const others = this.#team.others();
+    return access.of(self) === 'admin' && others.length > 0 && others.every((member) => access.of(member) !== 'admin');
+  }
+
+  /** Gives up this member's administration as it leaves, and names an heir in case the others leave at the same time. */
+  resign(): void {
+    const { access, roster, self } = this.#team;
+    if (!access.isOn || access.of(self) !== 'admin') return;
+    const others = this.#team.others().toSorted((a, b) => roster.seniority(a, b));
+    const heir = others.find((member) => access.of(member) === 'editor') ?? others.find((one) => access.isReader(one));
+    this.#sign({ kind: 'resign', member: heir ?? self });
+  }
+
+  /** @param respond Called once the change is durable and in effect. */
+  execute(command: AccessCommand, respond: (outcome: Outcome) => void): void {
+    this.change(
+      () => this.#claimOf(command),
+      (refusal) => respond(refusal ?? { kind: 'granted' }),
+    );
+  }
+
+  /** @param make Returns the claim to sign, a refusal, or `undefined` if nothing has to change. */
+  change(make: () => Claim | Outcome | undefined, done: (refusal: Outcome | undefined) => void): void {
+    const { access, self } = this.#team;
+    let refusal: Outcome | undefined;
+    const prepare = (): DurableChange | undefined => {
+      const claim = access.of(self) === 'admin' ? make() : NOT_ADMIN;
+      if (claim === undefined || !isClaim(claim) || access.isFull) {
+        refusal = claim && (isClaim(claim) ? badRequest('The team keeps no more changes of access.') : claim);
+        return undefined;
+      }
+      const statement = access.sign(claim);
+      return {
+        row: `${STATEMENT_ROW}${statement.id}`,
+        bytes: encodeStatement(statement),
+        // Statements never replace each other. One that a peer's overtook is concurrent with it.
+        isCurrent: () => true,
+        apply: () => {
+          access.offer([statement]);
+          this.#parts.changed();
+          this.#announce();
+        },
+      };
+    };
+    this.#parts.durable.change(prepare, (failure) => done(failure ?? refusal));
+  }
+
+  #claimOf(command: AccessCommand): Claim | Outcome | undefined {
+    const { access, roster, self } = this.#team;
+    if (command.kind === 'enable-access') return access.isOn ? undefined : this.#enabling();
+    const { member, access: wanted } = command;
+    if (command.kind === 'admit') {
+      if (!access.isOn) return void this.#arriving.add(member);
+      // A member that is in the team already keeps its access, or a reader could promote itself with any invite.
+      if (roster.isMember(member)) return undefined;
+      return { kind: 'grant', member, access: wanted, force: true };
+    }
+    if (!access.isOn) return badRequest('Access is off, so every member may do everything. Switch it on first.');
+    if (!roster.isMember(member)) return { kind: 'not-found', message: 'No member of the team has this id.' };
+    const force = command.force === true && wanted === 'reader';
+    if (access.of(member) === wanted && !(force && access.isHandingOver(member))) return undefined;
+    if (member === self && this.#team.others().every((other) => access.of(other) !== 'admin')) return LAST_ADMIN;
+    return { kind: 'grant', member, access: wanted, force };
+  }
+
+  #enabling(): Claim | Outcome {
+    const records = this.#team.roster.all();
+    const removed = records.filter(({ status }) => status === 'removed').map(({ member }) => member);
+    const known = new Set([...records.map(({ member }) => member), ...this.#arriving]);
+    if (known.size > NAMED_MAX) return badRequest(`Access is for teams that have had up to ${NAMED_MAX} devices.`);
+    return { kind: 'enable', members: [...known].filter((member) => !removed.includes(member)), removed };
+  }
+
+  #sign(claim: Claim): void {
+    const { access } = this.#team;
+    this.#keep(access.offer([access.sign(claim)]));
+    this.#announce();
+  }
+
+  /** Sends the log to the connected members at once, since a change binds each only from when it hears of it. */
+  #announce(): void {
+    for (const member of this.#team.detector.connectedMembers())
+      if (this.#team.isPeer(member)) sendAccessLog(this.#kernel, this.#team, member);
+  }
+
+  #keep(statements: readonly Statement[]): void {
+    for (const statement of statements)
+      this.#parts.persister.keep(`${STATEMENT_ROW}${statement.id}`, encodeStatement(statement));
+  }
+}
+
+function isClaim(made: Claim | Outcome): made is Claim {
+  return made.kind === 'enable' || made.kind === 'grant' || made.kind === 'remove';
+}
+
+function badRequest(message: string): Refusal {
+  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
+}

@@ -1,0 +1,72 @@
+/**
+ * Decides which messages a member takes from a reader. The transport proves who sent a frame, so nothing that a reader
+ * wrote arrives as long as no object, version or setting is taken from it. A new kind of message must be classified here.
+ */
+import type { Message, MessageKind } from '../wire/message.ts';
+
+/**
+ * - `take`: changes no data. Gossip applies further limits of its own, and so does `handover-server.ts`.
+ * - `drop`: carries data, or counts in a quorum or a vote.
+ */
+const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
+  read: 'take',
+  list: 'take',
+  buckets: 'take',
+  conflicts: 'take',
+  history: 'take',
+  versions: 'take',
+  'tree-top': 'take',
+  'tree-roots': 'take',
+  'tree-leaves': 'take',
+  'tree-entries': 'take',
+  'fetch-keys': 'take',
+  'lost-stores': 'take',
+  'hand-over': 'take',
+  batch: 'take',
+  'accepts-batches': 'take',
+  follow: 'take',
+  typing: 'take',
+  probe: 'take',
+  'probe-reply': 'take',
+  about: 'take',
+  'about-reply': 'take',
+  'disk-space': 'take',
+  'disk-space-reply': 'take',
+  heartbeat: 'take',
+  'gossip-beat': 'take',
+  'gossip-beat-reply': 'take',
+  'gossip-ranges': 'take',
+  'gossip-briefs': 'take',
+  'gossip-delta': 'take',
+  'gossip-access': 'take',
+  'gossip-life': 'take',
+  'gossip-raised': 'take',
+  replicate: 'drop',
+  'forward-put': 'drop',
+  'versions-offer': 'drop',
+  reap: 'drop',
+  changed: 'drop',
+  merging: 'drop',
+  'read-reply': 'drop',
+  'replicate-reply': 'drop',
+  'overloaded-reply': 'drop',
+  'hints-full-reply': 'drop',
+  'forward-put-reply': 'drop',
+  'list-reply': 'drop',
+  'buckets-reply': 'drop',
+  'conflicts-reply': 'drop',
+  'history-reply': 'drop',
+  'versions-reply': 'drop',
+  'versions-offer-reply': 'drop',
+  'lost-stores-reply': 'drop',
+  'tree-top-reply': 'drop',
+  'tree-roots-reply': 'drop',
+  'tree-leaves-reply': 'drop',
+  'tree-entries-reply': 'drop',
+  'fetch-keys-reply': 'drop',
+  'reap-reply': 'drop',
+};
+
+export function isTakenFromReader({ kind }: Pick<Message, 'kind'>): boolean {
+  return FROM_READER[kind] === 'take';
+}

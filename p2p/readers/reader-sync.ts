@@ -1,0 +1,198 @@
+/**
+ * Compares a reader's copy with one owner's, over the partitions that the owner has complete. Every pass fetches what
+ * the reader lacks. Passes differ in what they do with a key of which the reader has more than the owner:
+ *
+ *     follow      nothing: the owner is behind
+ *     hand over   send it the writes of other members, and keep this device's own
+ *     align       keep what has to be kept, then replace the key with the owner's
+ */
+import { covers, difference as uncovered, EMPTY_CONTEXT } from '../causality/causal-context.ts';
+import { clockHash, decodeObject, decodeSibling, encodeSibling } from '../causality/object-codec.ts';
+import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
+import { newestFirst } from '../causality/version-order.ts';
+import type { Fencing } from '../fencing/fencing.ts';
+import { batchesOf } from '../kernel/batches.ts';
+import { forEachLimit } from '../kernel/for-each-limit.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { requestWithRetry } from '../kernel/request-with-retry.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { KeyRepair } from '../repair/key-repair.ts';
+import type { Difference, MerkleDiff } from '../repair/merkle-diff.ts';
+import { hashOfAll } from '../repair/merkle-hash.ts';
+import type { ReplicaServer } from '../replica/replica-server.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { Scope } from '../ring/scope.ts';
+import type { KeyRef, MemberId, PartitionId } from '../types.ts';
+import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, PARTITIONS_IN_TREE } from '../wire/limits.ts';
+import type { KeptWrites } from './kept-writes.ts';
+
+/** Which of the writes that the team lacks are kept. */
+export type Keeps = 'none' | 'own' | 'all';
+
+export interface Pass {
+  readonly kind: 'follow' | 'hand-over' | 'align';
+  readonly keeps: Keeps;
+  readonly peer: MemberId;
+  readonly scope: Scope;
+  /** Sorted. */
+  readonly partitions: readonly PartitionId[];
+  /** False once the pass must change nothing more, because this device is no reader any more. */
+  readonly isWanted: () => boolean;
+  /** Called for each partition that is done. */
+  readonly onPartition: (partition: PartitionId) => void;
+}
+
+export interface ReaderSyncParts {
+  readonly walk: MerkleDiff;
+  readonly repair: KeyRepair;
+  readonly replica: Replica;
+  readonly replicaServer: ReplicaServer;
+  readonly kept: KeptWrites;
+}
+
+type Done = (isDone: boolean) => void;
+
+/** The owner's copy of a key. */
+interface Theirs {
+  readonly bytes: Uint8Array | undefined;
+  readonly context: KeyObject['context'];
+  readonly readEpoch: number;
+}
+
+const PARTITIONS_AT_ONCE = 32;
+
+export class ReaderSync {
+  /** Partitions compared, keys to fetch and keys fetched, since the start. */
+  readonly counts = { exchanged: 0, differing: 0, repaired: 0 };
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #fencing: Fencing;
+  readonly #parts: ReaderSyncParts;
+
+  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: ReaderSyncParts) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#fencing = fencing;
+    this.#parts = parts;
+  }
+
+  run(pass: Pass, done: () => void): void {
+    const { peer, scope, partitions } = pass;
+    if (partitions.length === 0) return done();
+    const compare = (): void =>
+      forEachLimit(batchesOf(partitions, PARTITIONS_IN_TREE), 1, (some, next) => this.#roots(pass, some, next), done);
+    if (pass.kind === 'follow') return compare();
+    // A reader shares no partition with its peer, so `same` only says that the peer has the same view and is not stale.
+    const probe = { kind: 'tree-top', scope, view: this.#team.placementHash(), top: hashOfAll([]) } as const;
+    requestWithRetry(this.#kernel, peer, probe, (reply) =>
+      reply?.kind === 'tree-top-reply' && reply.verdict !== 'other-view' ? compare() : done(),
+    );
+  }
+
+  #roots(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
+    this.#parts.walk.roots(pass.peer, pass.scope, partitions, (roots) => {
+      if (roots === undefined) return done();
+      this.counts.exchanged += partitions.length;
+      const differing = new Set(roots.differing);
+      const complete = partitions.filter((partition) => !roots.owing.has(partition));
+      for (const partition of complete) if (!differing.has(partition)) pass.onPartition(partition);
+      const batches = batchesOf(
+        complete.filter((partition) => differing.has(partition)),
+        PARTITIONS_AT_ONCE,
+      );
+      forEachLimit(batches, 1, (some, next) => this.#keys(pass, some, next), done);
+    });
+  }
+
+  #keys(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
+    const { peer, scope } = pass;
+    if (!pass.isWanted()) return done();
+    this.#parts.walk.differences(peer, scope, partitions, (found) => {
+      if (found === undefined) return done();
+      const failed = new Set<PartitionId>();
+      const onKey = ({ partition }: Pick<Difference, 'partition'>, isDone: boolean): void => {
+        if (!isDone) failed.add(partition);
+      };
+      const held = pass.kind === 'follow' ? [] : found.flatMap(({ ours }) => ours ?? []);
+      const takes = found.filter(({ isTheirs, ours }) => isTheirs && (pass.kind === 'follow' || ours === undefined));
+      const reconcile = (ref: KeyRef, next: () => void): void =>
+        this.#reconcile(pass, ref, (isDone) => {
+          onKey(ref, isDone);
+          next();
+        });
+      this.counts.differing += takes.length;
+      const onTaken = (key: Difference, isTaken: boolean): void => {
+        this.counts.repaired += Number(isTaken);
+        // A key that could not be fetched, as on a full disk, holds up neither a handover nor an alignment.
+        if (pass.kind === 'follow') onKey(key, isTaken);
+      };
+      forEachLimit(held, OBJECTS_AT_ONCE, reconcile, () =>
+        this.#parts.repair.repair({ peer, scope, takes, gives: [], isTheirs: () => false, onKey: onTaken }, () => {
+          for (const partition of partitions) if (!failed.has(partition)) pass.onPartition(partition);
+          done();
+        }),
+      );
+    });
+  }
+
+  #reconcile(pass: Pass, ref: KeyRef, done: Done): void {
+    const { bucket, key } = ref;
+    // The local copy is read first, so that a write which arrives in between is not taken for one that the team lacks.
+    this.#parts.replicaServer.readHere(ref, (held) => {
+      if (typeof held !== 'object') return done(held !== 'unreadable');
+      const read = { kind: 'read', bucket, key, digest: false, asPrimary: true } as const;
+      requestWithRetry(this.#kernel, pass.peer, read, (reply) => {
+        if (reply?.kind !== 'read-reply' || reply.refused || !pass.isWanted()) return done(false);
+        const { object: bytes, readEpoch } = reply;
+        const theirs = { bytes, readEpoch, context: bytes ? decodeObject(bytes).context : EMPTY_CONTEXT };
+        this.#settle(pass, { ref, ours: held.object, theirs }, done);
+      });
+    });
+  }
+
+  #settle(pass: Pass, { ref, ours, theirs }: { ref: KeyRef; ours: KeyObject; theirs: Theirs }, done: Done): void {
+    const { replica, kept } = this.#parts;
+    const take = (isDone: boolean): void => {
+      if (!isDone || theirs.bytes === undefined) return done(isDone);
+      replica.merge(ref, theirs.bytes, { readEpoch: theirs.readEpoch }, () => done(true));
+    };
+    if (uncovered(ours.context, theirs.context).upper.size === 0) return take(true);
+    const lacking = ours.siblings.filter(({ dot }) => !covers(theirs.context, dot));
+    const isKept = ({ writtenBy }: StoredSibling): boolean =>
+      pass.keeps === 'all' || (pass.keeps === 'own' && writtenBy === this.#team.self);
+    kept.keep(ref, lacking.filter(isKept), (isDurable) => {
+      if (!isDurable) return done(false);
+      if (pass.kind === 'hand-over') return this.#handOver(pass.peer, { ref, lacking, theirs }, take);
+      const drop = { hash: clockHash(ref, ours), isKept: () => !pass.isWanted(), alsoDamaged: false };
+      replica.drop(ref, drop, (_, isGone) => take(isGone));
+    });
+  }
+
+  /**
+   * Sends the writes of other members that the owner lacks. Earlier versions are among them, since the write that
+   * replaced one may be this device's own, which stays here.
+   */
+  #handOver(
+    peer: MemberId,
+    { ref, lacking, theirs }: { ref: KeyRef; lacking: readonly StoredSibling[]; theirs: Theirs },
+    done: Done,
+  ): void {
+    const { readEpoch } = this.#fencing.epoch;
+    this.#kernel.query({ kind: 'history', ref, bytesMax: HISTORY_REPLY_BYTES }, (answer) => {
+      if (answer?.kind !== 'history') return done(false);
+      const earlier = answer.versions.map(decodeSibling).filter(({ dot }) => !covers(theirs.context, dot));
+      const siblings = [...lacking, ...newestFirst(earlier)].filter(({ writtenBy }) => writtenBy !== this.#team.self);
+      let isDone = true;
+      const send = (sibling: StoredSibling, next: () => void): void => {
+        if (!isDone) return next();
+        const { bucket, key } = ref;
+        const message = { kind: 'hand-over', bucket, key, sibling: encodeSibling(sibling), readEpoch } as const;
+        requestWithRetry(this.#kernel, peer, message, (reply) => {
+          isDone = reply?.kind === 'replicate-reply' && reply.durable;
+          next();
+        });
+      };
+      forEachLimit(siblings, 1, send, () => done(isDone));
+    });
+  }
+}
