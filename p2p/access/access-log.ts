@@ -13,7 +13,7 @@ import { utf8Encode } from '../bytes/utf8.ts';
 import type { Signer } from '../ports.ts';
 import type { Access, MemberId } from '../types.ts';
 import type { Standing, Standings } from './standings.ts';
-import { standingsOf } from './standings.ts';
+import { isAdmin, standingsOf } from './standings.ts';
 import type { Seniority } from './statement-graph.ts';
 import { StatementGraph } from './statement-graph.ts';
 import type { Claim, Statement } from './statement.ts';
@@ -42,8 +42,6 @@ export class AccessLog {
   readonly #graph = new StatementGraph();
   /** Each signer's statements, in the order of their arrival. */
   readonly #signed = new Map<MemberId, Statement[]>();
-  /** Everybody whom a statement makes an administrator, whether or not that statement counts. */
-  readonly #everAdmins = new Set<MemberId>();
   #standings: Standings = new Map();
   /** The members that were admitted apart, and who has listed each in its confirmation. */
   #listed = new Map<MemberId, MemberId[]>();
@@ -148,18 +146,14 @@ export class AccessLog {
     this.#listed = new Map();
     for (const [lister, { isEarlier }] of this.#standings) {
       const [first] = isEarlier ? this.#confirmations(lister) : [];
-      for (const member of first?.members ?? [])
-        this.#listed.set(member, [...(this.#listed.get(member) ?? []), lister]);
+      for (const member of first?.members ?? []) append(this.#listed, member, lister);
     }
   }
 
   #add(statement: Statement): Statement {
     const { by } = statement;
     this.#graph.add(statement);
-    this.#signed.set(by, [...(this.#signed.get(by) ?? []), statement]);
-    if (statement.kind === 'enable') this.#everAdmins.add(by);
-    if (statement.kind === 'resign' || (statement.kind === 'grant' && statement.access === 'admin'))
-      this.#everAdmins.add(statement.member);
+    append(this.#signed, by, statement);
     return statement;
   }
 
@@ -171,7 +165,7 @@ export class AccessLog {
     if (!this.isOn) return statement.kind === 'enable' && this.#members.isMember(by) && this.#members.isMember(from);
     if (from !== by && sender?.access === 'admin') return true;
     if (statement.kind === 'enable') return this.#mayEnable(by, from);
-    if (statement.kind !== 'confirm' && !this.#everAdmins.has(by)) return false;
+    if (statement.kind !== 'confirm' && !this.#wasAuthorized(statement)) return false;
     // An editor passes on what it took before it heard of the signer's confirmation.
     if (from !== by && sender?.access === 'editor') return true;
     const signer = this.#standings.get(by);
@@ -179,6 +173,13 @@ export class AccessLog {
     if (signer.access !== 'admin' && (this.#signed.get(by)?.length ?? 0) >= UNAUTHORIZED_MAX && !this.#isDue(statement))
       return false;
     return this.#confirmations(by).every((confirmation) => this.#graph.precedes(confirmation, statement));
+  }
+
+  /** Whether the signer is an administrator, or was one by the statements that it knew. */
+  #wasAuthorized(statement: Statement): boolean {
+    const { by } = statement;
+    if (isAdmin(this.#standings.get(by))) return true;
+    return isAdmin(standingsOf(this.#graph.pastOf(statement), this.#members.seniority).get(by));
   }
 
   /** Whether the statement is the confirmation that its signer owes. */
@@ -219,4 +220,10 @@ export class AccessLog {
   #ids(): string[] {
     return this.statements().map(({ id }) => id);
   }
+}
+
+function append<T>(lists: Map<MemberId, T[]>, member: MemberId, item: T): void {
+  const list = lists.get(member);
+  if (list === undefined) lists.set(member, [item]);
+  else list.push(item);
 }

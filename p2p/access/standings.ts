@@ -88,7 +88,7 @@ function firstStanding(setBy: Statement): Standing {
   return { access: 'editor', setBy, isRemoved: false, isEarlier: false, demotion: undefined, isForced: false };
 }
 
-function isAdmin(standing: Standing | undefined): boolean {
+export function isAdmin(standing: Standing | undefined): boolean {
   return standing?.access === 'admin' && !standing.isRemoved;
 }
 

@@ -41,11 +41,20 @@ export class StatementGraph {
     return this.#ancestors(later, ({ id }) => this.#depthOf(id) >= depth).has(earlier);
   }
 
+  /** The statements that the signer knew. The statement's parents must be present. */
+  pastOf(statement: Statement): StatementGraph {
+    const ancestors = this.#ancestors(statement, () => true);
+    const past = new StatementGraph();
+    for (const one of this.#statements.values()) if (ancestors.has(one)) past.add(one);
+    return past;
+  }
+
   /**
    * Orders the statements so that each follows its ancestors. The statements of the most senior signer come as early as
    * they can, so a statement that a senior signer did not know follows all of that signer's.
    *
-   * A statement that descends from all others comes last, and leaves their order as it is.
+   * A statement that descends from all others comes last, and leaves their order as it is. Confirmations are left out,
+   * or a senior reader could choose the winner of a conflict between administrators.
    */
   ordered(seniority: Seniority): readonly Statement[] {
     const signers = [...new Set(this.all().map(({ by }) => by))].sort(seniority);
@@ -58,7 +67,7 @@ export class StatementGraph {
     // Each level of recursion has only more junior signers left, so its depth is at most the number of signers.
     const place = (statements: Iterable<Statement>): void => {
       for (const statement of [...statements].sort(compare)) {
-        if (ordered.has(statement)) continue;
+        if (ordered.has(statement) || statement.kind === 'confirm') continue;
         place(this.#ancestors(statement, (ancestor) => !ordered.has(ancestor)));
         ordered.add(statement);
       }
