@@ -41,7 +41,7 @@ const LAYERS = {
     ['ui'],
     ['client'],
     ['context'],
-    ['features/forms'],
+    ['features/forms', 'features/access'],
     ['features/text', 'features/local'],
     ['features/copies', 'features/diagnostics', 'features/due', 'features/space'],
     ['features/files', 'features/outline', 'features/tags', 'features/templates'],

@@ -70,6 +70,7 @@ class Desktop {
   #pageListens = false;
   /** The entries of the Go menu, as sent by the page. */
   #screens: readonly GoMenuEntry[] = [];
+  #isReadOnly = false;
   #saving: Downloads | null = null;
   /** True while the page is uploading files. */
   #isAdding = false;
@@ -159,6 +160,7 @@ class Desktop {
       if (request?.type === 'adding') this.#isAdding = request.isAdding;
       if (request?.type === 'go-menu') {
         this.#screens = request.entries;
+        this.#isReadOnly = request.isReadOnly === true;
         this.#setMenu();
       }
       if (request !== null && this.#window !== null) this.#companion.onRequest(request, this.#window);
@@ -271,7 +273,7 @@ class Desktop {
       onSaveDiagnostics: () => void this.#companion.saveDiagnostics(this.#window),
       onShowLog: () => this.#companion.showLog(),
     };
-    setMenu(actions, this.#screens);
+    setMenu(actions, this.#screens, this.#isReadOnly);
   }
 
   #onPageGone(): void {

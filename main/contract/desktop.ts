@@ -24,8 +24,8 @@ export type DesktopRequest =
   | { readonly type: 'state' | 'save-diagnostics' | 'show-log' }
   /** The language chosen in Settings, as a `LanguageChoice`. The app also uses it for its menus, tray and dialogs. */
   | { readonly type: 'language'; readonly choice: string }
-  /** The screens to list in the Go menu, labelled in the current language. */
-  | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[] }
+  /** The screens to list in the Go menu, labelled in the current language. A read-only page is offered no writing. */
+  | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[]; readonly isReadOnly?: boolean | undefined }
   /** Reports whether the page is uploading files. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** Reports whether the page has typing that is not saved. */

@@ -21,7 +21,7 @@ const IS_MAC = platform === 'darwin';
 const SEPARATOR: Item = { type: 'separator' };
 
 /** Builds the application menu in the current language. */
-export function setMenu(actions: MenuActions, screens: readonly GoMenuEntry[]): void {
+export function setMenu(actions: MenuActions, screens: readonly GoMenuEntry[], isReadOnly: boolean): void {
   app.setAboutPanelOptions({
     applicationName: 'Ringleaf',
     applicationVersion: app.getVersion(),
@@ -31,7 +31,7 @@ export function setMenu(actions: MenuActions, screens: readonly GoMenuEntry[]): 
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
       ...(IS_MAC ? [{ role: 'appMenu', submenu: appMenu(actions) } as const] : []),
-      { role: 'fileMenu', label: menuName('file', platform), submenu: fileMenu(actions) },
+      { role: 'fileMenu', label: menuName('file', platform), submenu: fileMenu(actions, isReadOnly) },
       { role: 'editMenu', label: menuName('edit', platform), submenu: editMenu() },
       { label: menuName('view', platform), submenu: viewMenu() },
       { label: menuName('go', platform), submenu: goMenu(actions, screens) },
@@ -49,11 +49,14 @@ function appMenu(actions: MenuActions): Item[] {
   ];
 }
 
-function fileMenu(actions: MenuActions): Item[] {
+function fileMenu(actions: MenuActions, isReadOnly: boolean): Item[] {
   const { onCommand } = actions;
-  return [
+  const writing: Item[] = [
     { label: t('newNote'), accelerator: 'CmdOrCtrl+N', click: () => onCommand('new-key') },
     { label: t('import'), click: () => onCommand('import') },
+  ];
+  return [
+    ...(isReadOnly ? [] : writing),
     { label: t('exportRecords'), click: () => onCommand('export') },
     { label: t('print'), accelerator: 'CmdOrCtrl+P', registerAccelerator: false, click: () => onCommand('print') },
     SEPARATOR,

@@ -33,6 +33,7 @@ const requestSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('go-menu'),
     entries: v.pipe(v.array(goMenuEntry), v.maxLength(GO_MENU_ENTRIES_MAX)),
+    isReadOnly: v.optional(v.boolean()),
   }),
   v.strictObject({ type: v.literal('change'), change: switches }),
 ]);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { ArchiveRestore, Copy, DoorOpen, Unplug, X } from '@lucide/svelte';
+  import { getClosedEntries } from '../features/editor/closed-entries.ts';
   import Banner from '../ui/Banner.svelte';
   import Button from '../ui/Button.svelte';
   import IconButton from '../ui/IconButton.svelte';
@@ -23,6 +24,7 @@
   const isolation = getIsolation();
   const pairingHost = getPairingHost();
   const leftDrafts = getUnsavedDrafts();
+  const closedEntries = getClosedEntries();
   const everywhere = getEverywhere();
   const mayMirror = $derived(!app.isPhone && Boolean(app.status?.team));
   const DISMISSED_UPDATE = 'ringleaf.update-put-away';
@@ -49,7 +51,7 @@
   }
   /** Excludes the open note, which shows its own banner. */
   const unsaved = $derived(
-    leftDrafts.all.filter(
+    [...leftDrafts.all, ...(app.isReader ? closedEntries.names : [])].filter(
       ({ bucket, key }) =>
         app.router.route.screen !== 'keys' ||
         app.router.route.bucket !== bucket ||
@@ -60,6 +62,7 @@
   const warnings = $derived(
     app.status?.warningPhrases?.map((phrase) => visible(translated(phrase))) ?? app.status?.warnings ?? [],
   );
+  const keptCount = $derived(app.status?.teamAccess.kept ?? 0);
   const asking = $derived(pairingHost.info.asking);
   const offer = $derived(everywhere.offer);
 
@@ -94,7 +97,7 @@
 {:else if app.error !== null}
   <Banner tone="warn" testid="trouble">{app.error}</Banner>
 {/if}
-{#if asking !== null && app.router.route.screen !== 'team'}
+{#if asking !== null && app.isAdmin && app.router.route.screen !== 'team'}
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
     <strong>{t('wantsToJoin', { person: writerText(writerAt(asking)) })}</strong>
@@ -108,14 +111,22 @@
     {t('readOnly', { reason: app.status.disk.readOnly })}
   </Banner>
 {/if}
+{#if app.status?.teamAccess.enabled === true || app.isReader}
+  {#await import('../features/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner />{/await}
+{/if}
+{#if keptCount > 0 && !app.isPhone}
+  {#await import('../features/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner
+      count={keptCount}
+    />{/await}
+{/if}
 {#if app.status?.quarantine}
   <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
 {/if}
 {#if app.connection === 'open' && isolation.isShown && !firstSync.isShown && !app.isPhone}
-  <Banner tone="warn" testid="nobody-reached">
+  <Banner tone={app.isReader ? 'info' : 'warn'} testid="nobody-reached">
     {#snippet icon()}<Unplug />{/snippet}
     <strong>{t('isolated')}</strong>
-    {t('isolatedHint')}
+    {t(app.isReader ? 'isolatedReader' : 'isolatedHint')}
     {#snippet actions()}
       <Button data-testid="find-out-why" onclick={() => app.overlays.show('doctor')}>{t('findOutWhy')}</Button>
       <IconButton label={t('dismiss')} onclick={() => isolation.dismiss()}><X /></IconButton>
@@ -123,7 +134,7 @@
   </Banner>
 {/if}
 <!-- The offer is pointless while no other device is reachable to receive copies. -->
-{#if offer !== null && !firstSync.isShown && !isolation.isIsolated}
+{#if offer !== null && app.isAdmin && !firstSync.isShown && !isolation.isIsolated}
   <Banner tone="info" testid="everywhere">
     {#snippet icon()}<Copy />{/snippet}
     <strong>
@@ -144,7 +155,10 @@
 {#if firstUnsaved !== undefined}
   <Banner tone="warn" testid="left-drafts">
     <strong>
-      {t('unsavedDrafts', { title: visible(firstUnsaved.key || firstUnsaved.bucket), others: unsaved.length - 1 })}
+      {t(app.isReader ? 'readerDrafts' : 'unsavedDrafts', {
+        title: visible(firstUnsaved.key || firstUnsaved.bucket),
+        others: unsaved.length - 1,
+      })}
     </strong>
     {#snippet actions()}<Button
         data-testid="left-drafts-open"
@@ -154,7 +168,7 @@
       </Button>{/snippet}
   </Banner>
 {/if}
-{#if archive !== undefined && !firstSync.isShown}
+{#if archive !== undefined && !app.isReader && !firstSync.isShown}
   <Banner tone="warn" testid="set-aside">
     {#snippet icon()}<ArchiveRestore />{/snippet}
     <strong>{archive.team === null ? t('archived') : t('archivedOfTeam', { team: archive.team })}</strong>

@@ -21,7 +21,13 @@
   let picked = $state('');
   const menu = $derived.by((): readonly MenuItem[] => {
     const bucket = picked;
-    const begin = { id: 'new-note', label: t('newNote'), key: 'n', run: () => app.overlays.showNewKey(bucket) };
+    const begin: MenuItem = {
+      id: 'new-note',
+      needs: 'editor',
+      label: t('newNote'),
+      key: 'n',
+      run: () => app.overlays.showNewKey(bucket),
+    };
     return app.isPhone ? [begin] : [begin, ...folderActions(app, bucket)];
   });
 

@@ -63,6 +63,10 @@
       trouble={app.errors.buckets ?? null}
       onRetry={() => void app.refreshBuckets()}
     />
+  {:else if app.isReader}
+    <EmptyState title={t('nothingToRead')} text={t('nothingToReadHint')}>
+      {#snippet icon()}<FileText />{/snippet}
+    </EmptyState>
   {:else}
     <EmptyState title={t('firstNote')} text={t('firstNoteHint')}>
       {#snippet icon()}<FilePlus />{/snippet}
@@ -116,11 +120,11 @@
           />{/key}
       {:else if !isTable}
         <div class="rest">
-          <EmptyState title={t('nothingOpen')} text={t('nothingOpenHint')}>
+          <EmptyState title={t('nothingOpen')} text={t(app.isReader ? 'chooseToRead' : 'nothingOpenHint')}>
             {#snippet icon()}<FileText />{/snippet}
             {#snippet action()}
               <p class="hints">
-                <Message parts={t.rich('listKeys')}>
+                <Message parts={app.isReader ? t.rich('readerKeys') : t.rich('listKeys')}>
                   {#snippet choose()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}
                   {#snippet open()}<Kbd keys={['Enter']} />{/snippet}
                   {#snippet create()}<Kbd keys={['n']} />{/snippet}
@@ -134,7 +138,9 @@
     {#if offlineDevices.mayHaveNewer.length > 0}<AwayLine away={offlineDevices.mayHaveNewer} />{/if}
   </div>
 {/if}
-<DeleteDialog {deletion} onDone={afterDelete} />
+{#if !app.isReader}
+  <DeleteDialog {deletion} onDone={afterDelete} />
+{/if}
 
 <style>
   .folder {

@@ -7,7 +7,6 @@
   import Shell from './Shell.svelte';
   import Starting from './Starting.svelte';
   import Later from '../ui/Lazy.svelte';
-  import WelcomeView from '../features/team/WelcomeView.svelte';
   import Banners from './Banners.svelte';
   import type { Features } from './features.ts';
   import { setLanguage, type WindowLanguage } from '../ui/language.svelte.ts';
@@ -25,17 +24,19 @@
     features.provide();
   });
   $effect(() => app.desktop.setLanguage(language.choice));
-  $effect(() => app.desktop.setGoMenu(goMenuEntries()));
+  $effect(() => app.desktop.setMenu(goMenuEntries(app.access), app.isReader));
   /** These are needed only when joining a team, so they load lazily. */
+  const welcome = () => import('../features/team/WelcomeView.svelte');
   const firstSync = () => import('../features/team/FirstSyncView.svelte');
   const joinLink = () => import('../features/team/JoinLinkDialog.svelte');
   const title = $derived(
     app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );
+  const conflictCount = $derived(app.isReader || app.connection === 'refused' ? '' : app.conflictCount);
 </script>
 
 <svelte:head>
-  <title>{app.conflictCount === '' || app.connection === 'refused' ? '' : `(${app.conflictCount}) `}{title}</title>
+  <title>{conflictCount === '' ? '' : `(${conflictCount}) `}{title}</title>
 </svelte:head>
 
 {#snippet banners()}<Banners />{/snippet}
@@ -45,7 +46,7 @@
 {:else if app.status === null}
   <Starting />
 {:else if app.status.team === null}
-  <WelcomeView {banners} />
+  <Later load={welcome}>{#snippet children(WelcomeView)}<WelcomeView {banners} />{/snippet}</Later>
 {:else if features.firstSync.isShown}
   <Later load={firstSync}>
     {#snippet children(FirstSyncView)}<FirstSyncView {banners} />{/snippet}

@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { isScreenOnPhone } from '../context/on-phone.ts';
+  import { ALL_SCREENS } from '../context/screens.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
   import Later from '../ui/Lazy.svelte';
   import { getPanes } from '../context/panes.svelte.ts';
@@ -31,9 +32,17 @@
     untrack(() => app.router.go(bucket === '' ? { screen: 'keys' } : { screen: 'keys', bucket }));
   });
 
-  /** Redirects a phone away from screens that it may not use. */
+  /** Redirects a phone or a reader away from screens that it may not use. */
   $effect(() => {
-    if (app.isPhone && !isScreenOnPhone(app.router.route.screen)) app.router.replace({ screen: 'keys' });
+    const { screen } = app.router.route;
+    const isOffered = ALL_SCREENS.some((entry) => entry.screen === screen && app.allows(entry));
+    if (!isOffered || (app.isPhone && !isScreenOnPhone(screen))) app.router.replace({ screen: 'keys' });
+  });
+
+  /** Closes a dialog that was open during a demotion. */
+  $effect(() => {
+    if (app.overlays.isForbidden) app.overlays.close();
+    if (app.isReader) untrack(() => app.moves.cancel());
   });
 
   /** These dialogs are rarely opened, so they load lazily. */
@@ -65,7 +74,7 @@
     <Banners />
     <main>{@render children()}</main>
     <JobProgress />
-    {#if !app.isPhone}
+    {#if !app.isPhone && !app.isReader}
       {#await importBar().catch(() => null) then bar}{#if bar !== null}<bar.default />{/if}{/await}
     {/if}
     <UploadList />

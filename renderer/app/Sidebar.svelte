@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CircleHelp, Monitor, Moon, Plus, Search, Sun } from '@lucide/svelte';
+  import Badge from '../ui/Badge.svelte';
   import IconButton from '../ui/IconButton.svelte';
   import Kbd from '../ui/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
@@ -17,7 +18,7 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isMenuEntryOnPhone(line)) : MENU);
+  const menu = $derived(MENU.filter((entry) => app.allows(entry) && (!app.isPhone || isMenuEntryOnPhone(entry.line))));
   const dueLink = import('./DueLink.svelte');
   const backupLine = () => import('../features/backups/BackupLine.svelte');
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
@@ -35,7 +36,7 @@
     <Kbd keys={['Mod', 'K']} />
   </button>
 
-  <ul class={{ few: menu.length < MENU.length }}>
+  <ul class={{ few: app.isPhone }}>
     {#each menu as { line, label } (line)}
       {#if line === 'due'}
         {#await dueLink then { default: DueLink }}<DueLink />{:catch}<!-- The palette still leads there. -->{/await}
@@ -60,7 +61,7 @@
 
   <div class="section">
     <h2>{t('folders')}</h2>
-    {#if !app.isPhone}<IconButton
+    {#if app.isReader}<Badge data-testid="read-only-mark">{t('readOnlyMark')}</Badge>{:else if !app.isPhone}<IconButton
         label={t('newFolder')}
         data-testid="new-bucket"
         onclick={() => app.overlays.show('new-folder')}

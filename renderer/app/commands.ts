@@ -1,4 +1,5 @@
 /** The palette's commands in display order: navigation, the open view's actions, then global actions. */
+import { accessOf, isAllowed, type Restricted } from '../context/access.ts';
 import { TEMPLATES } from '../features/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
@@ -9,7 +10,7 @@ import { visible } from '../../main/shared/visible.ts';
 import type { PairingHost } from '../features/team/pairing-host.svelte.ts';
 import { t } from './messages.ts';
 
-export interface Command {
+export interface Command extends Restricted {
   readonly id: string;
   readonly label: string;
   readonly detail: string;
@@ -36,18 +37,19 @@ export function commandsOf(app: CommandApp, pairingHost: Pick<PairingHost, 'open
     ...viewActions,
     ...globalActions(app, pairingHost, bucket),
     ...folderSettings(app),
-  ];
+  ].filter((command) => isAllowed(accessOf(app.status), command));
   return app.status?.phone === undefined ? all : all.filter(isCommandOnPhone);
 }
 
 function screens({ router }: CommandApp, open: string): readonly Command[] {
-  return ALL_SCREENS.flatMap(({ screen, takes, label }): readonly Command[] => {
+  return ALL_SCREENS.flatMap(({ screen, takes, label, needs }): readonly Command[] => {
     // Pass the open bucket only to screens that require a bucket.
     const route = routeTo(screen, takes === 'bucket' ? open : '');
     if (label === null || route === null) return [];
     return [
       {
         id: screen,
+        needs,
         label: label(),
         detail: takes === 'bucket' ? visible(open) : t('goTo'),
         kind: 'screen',
@@ -70,28 +72,30 @@ function globalActions(
     kind: 'action',
     run,
   });
+  const writing = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'editor' });
+  const admitting = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'admin' });
   return [
-    action('new-key', t('newNote'), t('writeGroup'), () => overlays.showNewKey(bucket)),
+    writing('new-key', t('newNote'), t('writeGroup'), () => overlays.showNewKey(bucket)),
     ...TEMPLATES.map(({ kind }) =>
-      action(`new-${kind}`, t('newOfKind', { kind }), t('writeGroup'), () => overlays.showNewKey(bucket, kind)),
+      writing(`new-${kind}`, t('newOfKind', { kind }), t('writeGroup'), () => overlays.showNewKey(bucket, kind)),
     ),
-    action('new-folder', t('newFolder'), t('writeGroup'), () => overlays.show('new-folder')),
+    writing('new-folder', t('newFolder'), t('writeGroup'), () => overlays.show('new-folder')),
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []
-      : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showRestore(bucket, null))]),
-    action('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
+      : [writing('go-back', t('restoreToTime'), visible(bucket), () => overlays.showRestore(bucket, null))]),
+    writing('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
     action('backups', t('backups'), t('backupsDetail'), () => router.go({ screen: 'settings' })),
-    action('restore-backup', t('restoreBackup'), t('backups'), () => overlays.show('restore-backup')),
+    writing('restore-backup', t('restoreBackup'), t('backups'), () => overlays.show('restore-backup')),
     ...(isRemoved
       ? [action('rejoin', t('rejoin'), t('teamGroup'), () => overlays.show('rejoin'))]
       : [
-          action('invite', t('invite'), t('teamGroup'), () => overlays.show('invite')),
-          action('let-in', t('letIn'), t('letInDetail'), () => {
+          admitting('invite', t('invite'), t('teamGroup'), () => overlays.show('invite')),
+          admitting('let-in', t('letIn'), t('letInDetail'), () => {
             router.go({ screen: 'team' });
             void pairingHost.open();
           }),
-          action('invitations', t('openInvitations'), t('teamGroup'), () => overlays.show('invitations')),
+          admitting('invitations', t('openInvitations'), t('teamGroup'), () => overlays.show('invitations')),
         ]),
     ...THEMES.filter((choice) => choice !== theme.choice).map((choice) =>
       action(`theme-${choice}`, t('setTheme', { theme: choice }), t('appearanceGroup'), () => theme.set(choice)),

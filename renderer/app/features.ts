@@ -52,12 +52,12 @@ export class Features {
     app.onRefreshed('members', () => {
       this.offlineDevices.update(app.members, performance.now());
       if (app.status?.team) this.leftDrafts.check(app.status.team.teamId, performance.now());
-      if (!app.isPhone) void this.everywhere.check(app.members);
+      if (!app.isPhone && app.isAdmin) void this.everywhere.check(app.members);
     });
     app.onRefreshed('all', () => void this.favourites.load(app.status?.team?.teamId ?? ''));
     app.onEvent((event) => this.favourites.onEvent(event));
-    // A phone cannot pair new devices.
-    app.onRefreshed('all', () => void (app.isPhone || this.pairingHost.refresh()));
+    // Only an administrator's computer pairs new devices.
+    app.onRefreshed('all', () => void (app.isPhone || !app.isAdmin || this.pairingHost.refresh()));
     app.onEvent(({ type }) => void (type === 'door' && this.pairingHost.refresh()));
   }
 

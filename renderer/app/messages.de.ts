@@ -12,6 +12,7 @@ export default {
     compareWords: 'Wörter vergleichen',
     readOnly: 'Dieses Gerät kann zurzeit nicht speichern: { $reason }',
     isolated: 'Kein anderes Gerät ist erreichbar.',
+    isolatedReader: 'Sie lesen die Kopie auf diesem Gerät.',
     isolatedHint: 'Was Sie schreiben, bleibt hier und wird gesendet, sobald eines erreichbar ist.',
     backups: 'Sicherungen',
     backupsDetail: 'In den Einstellungen',
@@ -30,6 +31,10 @@ export default {
       [0] Ihre Eingaben in { $title } wurden vor dem Schließen von Ringleaf nicht gespeichert.
       [one] Ihre Eingaben in { $title } und einer weiteren Notiz wurden vor dem Schließen von Ringleaf nicht gespeichert.
      *[other] Ihre Eingaben in { $title } und { $others } weiteren Notizen wurden vor dem Schließen von Ringleaf nicht gespeichert.
+    }`,
+    readerDrafts: `{ $others ->
+      [0] Was Sie in { $title } geschrieben haben, ist nicht für das Team gespeichert.
+     *[other] Was Sie in { $title } und { $others } weiteren geschrieben haben, ist nicht für das Team gespeichert.
     }`,
     openDraft: 'Öffnen',
     archived: 'Auf diesem Computer liegen Einträge von früher.',
@@ -51,6 +56,11 @@ export default {
       'Sie speichert sich selbst und ist kurz darauf auf den Geräten Ihres Teams. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
     writeNote: 'Notiz schreiben',
     importFirstFile: 'Importieren…',
+    nothingToRead: 'Noch nichts zu lesen',
+    nothingToReadHint: 'Was Ihr Team schreibt, erscheint hier.',
+    chooseToRead: 'Wählen Sie eine Notiz aus der Liste.',
+    readerKeys: '<choose/> zum Auswählen, <open/> zum Öffnen',
+    readOnlyMark: 'Nur lesen',
     nothingOpen: 'Nichts geöffnet',
     nothingOpenHint: 'Wählen Sie eine Notiz aus der Liste oder beginnen Sie eine neue.',
     listKeys: '<choose/> zum Auswählen, <open/> zum Öffnen, <create/> für eine neue',

@@ -9,6 +9,7 @@ export const t = translator('app', {
   compareWords: 'Compare words',
   readOnly: 'This device takes no writes now: { $reason }',
   isolated: 'No other device is reached.',
+  isolatedReader: 'You are reading the copy on this device.',
   isolatedHint: 'What you write is kept here, and goes out as soon as one is.',
   backups: 'Backups',
   backupsDetail: 'In Settings',
@@ -25,6 +26,10 @@ export const t = translator('app', {
   unsavedDrafts: `{ $others ->
     [0] What you typed in { $title } was not saved before Ringleaf was closed.
    *[other] What you typed in { $title } and { $others } more was not saved before Ringleaf was closed.
+  }`,
+  readerDrafts: `{ $others ->
+    [0] What you typed in { $title } is not saved for the team.
+   *[other] What you typed in { $title } and { $others } more is not saved for the team.
   }`,
   openDraft: 'Open it',
   archived: 'This computer has records from before.',
@@ -45,6 +50,11 @@ export const t = translator('app', {
     "It saves itself, and is on your teammates' devices a moment later. To move in from another app, drop its export or a folder here.",
   writeNote: 'Write a note',
   importFirstFile: 'Import…',
+  nothingToRead: 'Nothing to read yet',
+  nothingToReadHint: 'What your team writes appears here.',
+  chooseToRead: 'Choose a note from the list.',
+  readerKeys: '<choose/> to choose, <open/> to open',
+  readOnlyMark: 'Read only',
   nothingOpen: 'Nothing is open',
   nothingOpenHint: 'Choose a note from the list, or begin a new one.',
   listKeys: '<choose/> to choose, <open/> to open, <create/> for a new one',

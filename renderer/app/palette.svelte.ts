@@ -87,7 +87,7 @@ export class Palette {
     this.#features = features;
     this.#app = app;
     void this.#loadRecent();
-    void this.#loadTemplates();
+    if (!app.isReader) void this.#loadTemplates();
   }
 
   get isSearching(): boolean {

@@ -43,7 +43,7 @@ export const VIEWS: Views = {
   due: { ...view(() => import('../features/due/DueView.svelte')), icon: Bell },
   merge: {
     ...view(
-      () => import('../features/conflicts/MergeView.svelte'),
+      () => import('../features/conflicts/ConflictScreen.svelte'),
       ({ bucket, key }) => ({ bucket, key }),
     ),
     identityOf: ({ bucket, key }) => [bucket, key],

@@ -3,13 +3,13 @@ import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
 
-/** Asks the member to merge the siblings now, and reads again if that succeeds. */
+/** Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. */
 export async function merged(
-  client: Pick<Client, 'get' | 'mergeItself'>,
+  { client, isReader }: { readonly client: Pick<Client, 'get' | 'mergeItself'>; readonly isReader: boolean },
   { bucket, key }: KeyName,
   read: ReadResult,
 ): Promise<ReadResult> {
-  if (read.siblings.length < 2) return read;
+  if (read.siblings.length < 2 || isReader) return read;
   const { isOne } = await client.mergeItself({ bucket, key }).catch(() => ({ isOne: false }));
   return isOne ? readKey(client, { bucket, key }) : read;
 }

@@ -1,6 +1,8 @@
 /** Actions that the open views register for the palette, so that everything works without a pointer. */
 
-export interface Action {
+import type { Restricted } from './access.ts';
+
+export interface Action extends Restricted {
   readonly id: string;
   readonly label: string;
   /** A one-word category. */

@@ -7,6 +7,7 @@ import { createContext, untrack } from 'svelte';
 import { createSubscriber } from 'svelte/reactivity';
 import { compareNames } from '../ui/name-order.ts';
 import { writerAt, writerShort, type Writer } from '../client/writer.ts';
+import { accessOf, isAllowed, type Restricted } from './access.ts';
 import { Actions } from './actions.svelte.ts';
 import { isChange, isCode, messageOf, type Client, type Unsubscribe } from '../client/client.ts';
 import { formatConflictCount } from './conflict-count.ts';
@@ -69,7 +70,7 @@ export class App {
   readonly theme = new Theme();
   readonly clock = new Clock();
   readonly presence = new WindowPresence(window.navigator.locks);
-  readonly overlays = new Overlays();
+  readonly overlays: Overlays = new Overlays((overlay) => this.allows(overlay));
   readonly restores = new Restores();
   readonly layers = new Layers();
   readonly actions = new Actions();
@@ -110,6 +111,11 @@ export class App {
   readonly conflictCount = $derived(formatConflictCount(this.conflicts));
   /** Whether this window runs on a paired phone. */
   readonly isPhone = $derived(this.status?.phone !== undefined);
+  readonly access = $derived(accessOf(this.status));
+  /** Whether this window may change none of the team's content. */
+  readonly isReader = $derived(this.access === 'reader');
+  /** Whether this window may change the team's devices and settings. */
+  readonly isAdmin = $derived(this.access === 'admin');
   /** The message to show while the connection is lost. */
   readonly connectionLostText = $derived(connectionLostText(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);
@@ -117,7 +123,10 @@ export class App {
   /** The team's default N, capped at the number of members. Used until a key's placement is known. */
   readonly copiesByDefault = $derived.by(() => {
     const n = this.status?.quorum.n ?? 3;
-    const members = Math.max(1, this.members.filter((member) => member.status === 'up').length);
+    const members = Math.max(
+      1,
+      this.members.filter((member) => member.status === 'up' && member.access !== 'reader').length,
+    );
     return n === 'all' ? members : Math.min(n, members);
   });
 
@@ -143,6 +152,10 @@ export class App {
     setInterval(() => {
       if (this.connection === 'open' && !document.hidden) void this.refreshTeam();
     }, POLL_MS);
+  }
+
+  allows(command: Restricted): boolean {
+    return isAllowed(this.access, command);
   }
 
   /** `device` is empty if this device has no record of the member yet. */

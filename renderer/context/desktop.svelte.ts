@@ -45,8 +45,9 @@ export class Desktop {
     if (this.isAvailable) this.send({ type: 'language', choice });
   }
 
-  setGoMenu(entries: readonly GoMenuEntry[]): void {
-    if (this.isAvailable) this.send({ type: 'go-menu', entries });
+  /** @param isReadOnly Whether to leave the commands that write out of the File menu. */
+  setMenu(entries: readonly GoMenuEntry[], isReadOnly: boolean): void {
+    if (this.isAvailable) this.send({ type: 'go-menu', entries, isReadOnly });
   }
 
   send(request: DesktopRequest): void {

@@ -3,6 +3,13 @@ import type { t } from './messages.ts';
 
 export default {
   context: {
+    phoneLocked: 'Dieses Handy hat keinen Zugang',
+    phoneLockedText:
+      'Sein Schlüssel wurde entzogen, sein Code ist verbraucht oder zu alt, oder es war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verwenden“, und scannen Sie den neuen Code.',
+    newerRelease: `{ $count ->
+      [one] 1 von { $total } Geräten hat ein neueres Ringleaf
+     *[other] { $count } von { $total } Geräten haben ein neueres Ringleaf
+    }`,
     notesScreen: 'Notizen & Listen',
     dueScreen: 'Fällig',
     tagsScreen: 'Tags',

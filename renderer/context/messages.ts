@@ -1,6 +1,13 @@
 import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('context', {
+  phoneLocked: 'This phone is not let in',
+  phoneLockedText:
+    'Its key was taken back, its code was used or is too old, or it has not been here for 30 days. On the computer, choose Team, then Use a phone, and scan the new code.',
+  newerRelease: `{ $count ->
+    [one] 1 of { $total } devices runs a newer Ringleaf
+   *[other] { $count } of { $total } devices run a newer Ringleaf
+  }`,
   notesScreen: 'Notes & lists',
   dueScreen: 'Due',
   tagsScreen: 'Tags',

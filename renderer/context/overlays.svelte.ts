@@ -1,5 +1,6 @@
 /** The dialogs that can be opened from anywhere. At most one is open at a time. */
 import type { KeyName, SetAsideStore } from '../../main/contract/index.ts';
+import type { Restricted } from './access.ts';
 import type { Restore } from './restores.svelte.ts';
 
 export type Overlay =
@@ -18,6 +19,16 @@ export type Overlay =
   | 'labels'
   | 'mirror'
   | null;
+
+const NEEDS: Readonly<Partial<Record<Exclude<Overlay, null>, Restricted['needs']>>> = {
+  invite: 'admin',
+  invitations: 'admin',
+  'new-key': 'editor',
+  'new-folder': 'editor',
+  import: 'editor',
+  'restore-backup': 'editor',
+  labels: 'editor',
+};
 
 export interface NewKey {
   readonly kind: KeyKind;
@@ -95,8 +106,20 @@ export class Overlays {
   #yields = 0;
   #newKey: ({ readonly name: KeyName } & NewKey) | null = null;
 
+  readonly #allows: (overlay: Restricted) => boolean;
+
+  constructor(allows: (overlay: Restricted) => boolean = () => true) {
+    this.#allows = allows;
+  }
+
+  /** Whether an overlay is open that this device is no longer offered. */
+  get isForbidden(): boolean {
+    const isWriting = this.sheet !== null || this.restore !== null;
+    return !this.#allows({ needs: isWriting ? 'editor' : NEEDS[this.open ?? 'palette'] });
+  }
+
   show(overlay: Exclude<Overlay, null>): void {
-    if (this.#holds > 0) return;
+    if (this.#holds > 0 || !this.#allows({ needs: NEEDS[overlay] })) return;
     [this.sheet, this.exportFormat, this.exportKeys, this.restore, this.backup] = [null, null, null, null, null];
     this.importing = null;
     this.guidePage = null;

@@ -1,5 +1,7 @@
 /** Hash routes: the screen's address followed by its parameters, as in `#/conflicts/<bucket>/<key>`. */
+import type { Access } from '../../main/contract/access.ts';
 import type { GoMenuEntry } from '../../main/contract/desktop.ts';
+import { isAllowed } from './access.ts';
 import { ALL_SCREENS, MENU, routeTo, SCREENS, type Route } from './screens.ts';
 
 export class Router {
@@ -51,8 +53,8 @@ export function hrefOf(route: Route): string {
 }
 
 /** The sidebar's permanent screens for the desktop app's Go menu. Settings has its conventional place in another menu. */
-export function goMenuEntries(): readonly GoMenuEntry[] {
-  const lines = MENU.filter(({ line }) => line !== 'settings' && line !== 'due');
+export function goMenuEntries(access: Access = 'admin'): readonly GoMenuEntry[] {
+  const lines = MENU.filter(({ line, needs }) => line !== 'settings' && line !== 'due' && isAllowed(access, { needs }));
   return lines.map(({ line, label }) => ({ label: label(), route: hrefOf({ screen: line }) }));
 }
 

@@ -2,6 +2,7 @@
  * The table of screens. Router, menus, palette, shortcuts and help all read it. `app/views.ts` gives each screen its
  * view.
  */
+import type { Restricted } from './access.ts';
 import { t } from './messages.ts';
 
 /** The parameters that can follow a screen's address, as in `#/trash/<bucket>` or `#/conflicts/<bucket>/<key>`. */
@@ -15,7 +16,7 @@ interface NamesOf {
   readonly 'bucket? key?': { readonly bucket?: string; readonly key?: string };
 }
 
-interface ScreenEntry<Line = MenuEntry> {
+interface ScreenEntry<Line = MenuEntry> extends Restricted {
   /** The first path segment. If two screens share it, the first whose required parameters are present wins. */
   readonly address: string;
   readonly takes: keyof NamesOf;
@@ -38,6 +39,7 @@ export const SCREENS = {
     takes: 'nothing',
     label: () => t('conflictsScreen'),
     letter: 'c',
+    needs: 'editor',
     menu: 'conflicts',
   },
   activity: { address: 'activity', takes: 'nothing', label: () => t('activityScreen'), letter: 'a', menu: 'activity' },
@@ -60,8 +62,8 @@ export const ALL_SCREENS: readonly (ScreenEntry & { readonly screen: Screen })[]
 ).map((screen) => ({ screen, ...SCREENS[screen] }));
 
 /** The sidebar's entries. */
-export const MENU = ALL_SCREENS.flatMap(({ screen, menu, label }) =>
-  menu === screen && label !== null ? [{ line: menu, label }] : [],
+export const MENU = ALL_SCREENS.flatMap(({ screen, menu, label, needs }) =>
+  menu === screen && label !== null ? [{ line: menu, label, needs }] : [],
 );
 
 const READ: { readonly [T in keyof NamesOf]: (bucket: string, key: string) => NamesOf[T] | null } = {

@@ -36,7 +36,8 @@ test('the first bundle is below 250 kB; screens load later', () => {
   const later = readdirSync(join(DIST, 'assets')).filter((file) => !files.has(`assets/${file}`));
   for (const chunk of [
     'codemirror',
-    'MergeView',
+    'WelcomeView',
+    'ConflictScreen',
     'ConflictsView',
     'RingView',
     'SettingsView',

@@ -12,14 +12,15 @@
     rows,
   }: ShortcutGroup): readonly { readonly words: string; readonly ways: readonly (readonly string[])[] }[] {
     const ways = new Map<string, (readonly string[])[]>();
-    for (const { description: words, keys } of rows) ways.set(words, [...(ways.get(words) ?? []), keys]);
+    for (const { description: words, keys } of rows.filter((row) => app.allows(row)))
+      ways.set(words, [...(ways.get(words) ?? []), keys]);
     return [...ways].map(([words, all]) => ({ words, ways: all }));
   }
 </script>
 
 <Dialog open title={t('shortcuts')} testid="help" onClose={() => app.overlays.close()}>
   <div class="groups">
-    {#each shortcutGroups() as group (group.title)}
+    {#each shortcutGroups().filter((group) => app.allows(group)) as group (group.title)}
       <section>
         <h3>{group.title}</h3>
         <dl>

@@ -3,10 +3,11 @@
  * and each `command` against the palette.
  */
 /* eslint-disable ringleaf/no-bare-text -- `Kbd` translates the key names. */
+import type { Restricted } from '../../context/access.ts';
 import { ALL_SCREENS, SCREENS } from '../../context/screens.ts';
 import { t } from './messages.ts';
 
-export interface Shortcut {
+export interface Shortcut extends Restricted {
   /** `Mod` is Ctrl, or ⌘ on a Mac. */
   readonly keys: readonly string[];
   readonly description: string;
@@ -14,7 +15,7 @@ export interface Shortcut {
   readonly command?: string;
 }
 
-export interface ShortcutGroup {
+export interface ShortcutGroup extends Restricted {
   readonly title: string;
   readonly rows: readonly Shortcut[];
 }
@@ -25,14 +26,18 @@ const row = (keys: string, words: string, command?: string): Shortcut => ({
   ...(command === undefined ? {} : { command }),
 });
 
+const edit = (...args: Parameters<typeof row>): Shortcut => ({ ...row(...args), needs: 'editor' });
+
 export const shortcutGroups = (): readonly ShortcutGroup[] => [
   {
     title: t('everywhere'),
     rows: [
       row('Mod K', t('search')),
       row('Mod P', t('print'), 'print'),
-      ...ALL_SCREENS.flatMap(({ screen, label, letter }) =>
-        label === null || letter === null ? [] : [row(`g ${letter}`, t('goTo', { screen: label() }), screen)],
+      ...ALL_SCREENS.flatMap(({ screen, label, letter, needs }) =>
+        label === null || letter === null
+          ? []
+          : [{ ...row(`g ${letter}`, t('goTo', { screen: label() }), screen), needs }],
       ),
       row('?', t('thisHelp'), 'help'),
     ],
@@ -40,17 +45,17 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   {
     title: t('editor'),
     rows: [
-      row('Mod S', t('save'), 'save'),
-      row('Mod Z', t('undo')),
-      row('Mod Shift Z', t('redo')),
-      row('Mod Y', t('redo')),
+      edit('Mod S', t('save'), 'save'),
+      edit('Mod Z', t('undo')),
+      edit('Mod Shift Z', t('redo')),
+      edit('Mod Y', t('redo')),
       row('Mod E', t('toggleSource'), 'form-or-source'),
       row('Mod F', t('findAndReplace'), 'find-in-text'),
       row('F3', t('nextMatch')),
       row('Mod G', t('nextMatch')),
       row('Shift F3', t('previousMatch')),
       row('Ctrl H', t('history'), 'history'),
-      row('F2', t('rename'), 'rename'),
+      edit('F2', t('rename'), 'rename'),
       row('Mod Shift O', t('sidePanel'), 'side-panel'),
       row('Mod Shift F', t('wide'), 'wide'),
       row('Esc', t('backToList')),
@@ -58,6 +63,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   },
   {
     title: t('note'),
+    needs: 'editor',
     rows: [
       row('Mod B', t('bold')),
       row('Mod I', t('italic')),
@@ -83,6 +89,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   },
   {
     title: t('checklist'),
+    needs: 'editor',
     rows: [
       row('Enter', t('nextItem')),
       row('Shift Enter', t('lineBreakInItem')),
@@ -109,9 +116,9 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Mod A', t('chooseAll'), 'choose-all'),
       row('Esc', t('clearSearch')),
       row('Backspace', t('parentFolder'), 'folder-above'),
-      row('F2', t('renameOrMove'), 'move'),
-      row('n', t('newNote'), 'new-key'),
-      row('Del', t('delete'), 'delete'),
+      edit('F2', t('renameOrMove'), 'move'),
+      edit('n', t('newNote'), 'new-key'),
+      edit('Del', t('delete'), 'delete'),
       row('c', t('showCopies'), 'copies'),
       row('d', SCREENS.trash.label(), 'trash'),
     ],
@@ -120,18 +127,18 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
     title: t('table'),
     rows: [
       row('Enter', t('editCellOrOpen')),
-      row('F2', t('editCell')),
-      row('Tab', t('saveAndNextCell')),
+      edit('F2', t('editCell')),
+      edit('Tab', t('saveAndNextCell')),
       row('Esc', t('cancelOrClearFilter')),
-      row('Mod Enter', t('fillSelection')),
-      row('Space', t('toggleCell')),
-      row('Alt ↑', t('addToCount')),
-      row('Alt ↓', t('takeFromCount')),
+      edit('Mod Enter', t('fillSelection')),
+      edit('Space', t('toggleCell')),
+      edit('Alt ↑', t('addToCount')),
+      edit('Alt ↓', t('takeFromCount')),
       row('Alt Enter', t('openCellLink')),
-      row('Del', t('clearCells')),
-      row('Mod D', t('fillDown')),
-      row('Mod Z', t('undo')),
-      row('Mod Y', t('redoInTable')),
+      edit('Del', t('clearCells')),
+      edit('Mod D', t('fillDown')),
+      edit('Mod Z', t('undo')),
+      edit('Mod Y', t('redoInTable')),
       row('← →', t('cellLeftOrRight')),
       row('↑ ↓', t('rowAboveOrBelow')),
       row('PgUp PgDn', t('pageUpOrDown')),
@@ -142,7 +149,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Alt M', t('columnMenu')),
       row('/', t('filterByText')),
       row('Mod F', t('filterByText')),
-      row('n', t('newRecord'), 'new-record'),
+      edit('n', t('newRecord'), 'new-record'),
     ],
   },
   {
@@ -150,10 +157,10 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
     rows: [
       row('↑ ↓ ← →', t('otherCard')),
       row('Enter', t('open')),
-      row('Alt ← →', t('moveCardAcross')),
-      row('Alt ↑ ↓', t('moveCardByWeek')),
-      row('Mod Z', t('undo')),
-      row('Esc', t('cancelDrag')),
+      edit('Alt ← →', t('moveCardAcross')),
+      edit('Alt ↑ ↓', t('moveCardByWeek')),
+      edit('Mod Z', t('undo')),
+      edit('Esc', t('cancelDrag')),
     ],
   },
   {
@@ -164,7 +171,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Home', t('first')),
       row('End', t('last')),
       row('e', t('toggleVersionSource')),
-      row('r', t('restore'), 'bring-back'),
+      edit('r', t('restore'), 'bring-back'),
       row('Enter', t('deletedHistory'), 'deleted-history'),
       row('d', t('backToNotes'), 'keys'),
       row('Esc', t('back'), 'keys'),
@@ -172,6 +179,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   },
   {
     title: SCREENS.conflicts.label(),
+    needs: 'editor',
     rows: [
       row('j', t('next')),
       row('k', t('previous')),
@@ -182,6 +190,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   },
   {
     title: t('merging'),
+    needs: 'editor',
     rows: [
       row('1 – 9', t('takeVersion')),
       row('0', t('takeBase')),
@@ -200,8 +209,8 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('a', t('mergeRest'), 'merge-safe'),
       row('[', t('previousConflict'), 'merge-previous'),
       row(']', t('nextConflict'), 'merge-next'),
-      row('u', t('undo'), 'merge-undo'),
-      row('Mod Enter', t('save'), 'merge-save'),
+      edit('u', t('undo'), 'merge-undo'),
+      edit('Mod Enter', t('save'), 'merge-save'),
       row('Esc', t('leaveMerge'), 'conflicts'),
     ],
   },
@@ -219,8 +228,8 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
   {
     title: SCREENS.team.label(),
     rows: [
-      row('i', t('invite'), 'invite'),
-      row('a', t('openInvitations'), 'invitations'),
+      { ...row('i', t('invite'), 'invite'), needs: 'admin' },
+      { ...row('a', t('openInvitations'), 'invitations'), needs: 'admin' },
       row('d', t('connectionHelp'), 'doctor'),
     ],
   },

@@ -77,7 +77,11 @@
         <Button variant={isOn ? 'secondary' : 'primary'} data-testid="backup-change" onclick={() => (isEditing = true)}>
           {t(isOn ? 'change' : 'setUp')}
         </Button>
-        <Button data-testid="backup-restore" onclick={() => app.overlays.show('restore-backup')}>{t('restore')}</Button>
+        {#if !app.isReader}
+          <Button data-testid="backup-restore" onclick={() => app.overlays.show('restore-backup')}>
+            {t('restore')}
+          </Button>
+        {/if}
         {#if isOn}
           <Button variant="ghost" data-testid="backup-off" onclick={() => void switchOff()}>{t('switchOff')}</Button>
         {/if}

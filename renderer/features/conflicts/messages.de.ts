@@ -92,6 +92,7 @@ export default {
     done: 'Fertig',
     mergeLoading: 'Alle Versionen werden vom Team geladen…',
     mergeFailed: 'Die Versionen konnten nicht gelesen werden',
+    readerVersions: 'Diese Versionen wurden gleichzeitig geschrieben. Wer schreiben darf, kann sie zusammenführen.',
     noConflict: 'Hier gibt es keinen Konflikt',
     noConflictText: 'Es gibt nur eine Version. Falls es mehrere gab, hat sie schon jemand zusammengeführt.',
     backToList: 'Zurück zur Liste',

@@ -89,6 +89,7 @@ export const t = translator('conflicts', {
   done: 'Done',
   mergeLoading: 'Reading every version from the team…',
   mergeFailed: 'The versions could not be read',
+  readerVersions: 'These versions were written at the same time. Somebody who may write can merge them.',
   noConflict: 'Nothing to merge here',
   noConflictText: 'There is one version. If there were more, somebody has merged them already.',
   backToList: 'Back to the list',

@@ -133,9 +133,11 @@
     <Banner tone="info" testid="went-back">
       {#snippet icon()}<History />{/snippet}
       {back.file === null ? t('restored', values) : t('imported', { ...values, file: visible(back.file) })}
-      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showUndoRestore(back)}>
-          {t('undo')}
-        </Button>{/snippet}
+      {#snippet actions()}{#if !app.isReader}
+          <Button data-testid="went-back-undo" onclick={() => app.overlays.showUndoRestore(back)}>
+            {t('undo')}
+          </Button>
+        {/if}{/snippet}
     </Banner>
   {/each}
   <div class="list">

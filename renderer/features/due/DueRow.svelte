@@ -4,6 +4,7 @@
   import { whenText } from '../../../main/shared/due-text.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { placeOf } from '../../client/key-place.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { dateFormat } from '../../ui/date-format.ts';
@@ -15,6 +16,8 @@
     onToggle: () => void;
   }
   let { row, onToggle }: Props = $props();
+
+  const app = getApp();
   const { item, done } = $derived(row);
   const title = $derived(visible(titleOf(item.key)));
   const names = $derived({ title, column: visible(item.label), date: dayText(item.date) });
@@ -44,21 +47,23 @@
       {/if}
     </p>
   </div>
-  <Button
-    variant={done === undefined ? 'secondary' : 'ghost'}
-    aria-label={t(done === undefined ? 'doneLabel' : 'undoLabel', names)}
-    data-testid={done === undefined ? 'due-done' : 'due-undo'}
-    onclick={(event) => {
-      // The second click of a double click would undo the first.
-      if (event.detail <= 1) onToggle();
-    }}
-  >
-    {#if done === undefined}
-      <Check aria-hidden="true" />{t('done')}
-    {:else}
-      <Undo2 aria-hidden="true" />{t('undo')}
-    {/if}
-  </Button>
+  {#if !app.isReader}
+    <Button
+      variant={done === undefined ? 'secondary' : 'ghost'}
+      aria-label={t(done === undefined ? 'doneLabel' : 'undoLabel', names)}
+      data-testid={done === undefined ? 'due-done' : 'due-undo'}
+      onclick={(event) => {
+        // The second click of a double click would undo the first.
+        if (event.detail <= 1) onToggle();
+      }}
+    >
+      {#if done === undefined}
+        <Check aria-hidden="true" />{t('done')}
+      {:else}
+        <Undo2 aria-hidden="true" />{t('undo')}
+      {/if}
+    </Button>
+  {/if}
 </li>
 
 <style>

@@ -30,7 +30,7 @@
   );
 
   function undoOnKey(event: KeyboardEvent): void {
-    if (undoCommandOf(event) !== 'undo') return;
+    if (undoCommandOf(event) !== 'undo' || app.isReader) return;
     event.preventDefault();
     void screen.undoLast();
   }
@@ -77,7 +77,9 @@
     {:else if groups.length === 0}
       <EmptyState
         title={query.list.hasReminders ? t('nothing') : t('noReminders')}
-        text={query.list.hasReminders ? t(screen.whom, { count: screen.days }) : t('noRemindersHint')}
+        text={query.list.hasReminders
+          ? t(screen.whom, { count: screen.days })
+          : t(app.isReader ? 'noRemindersReader' : 'noRemindersHint')}
       >
         {#snippet icon()}<CalendarCheck />{/snippet}
       </EmptyState>

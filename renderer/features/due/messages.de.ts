@@ -7,6 +7,7 @@ export default {
     failed: 'Die Termine konnten nicht gelesen werden',
     notRefreshed: 'Diese Liste ist vielleicht veraltet. { $reason }',
     noReminders: 'Noch keine Erinnerungen',
+    noRemindersReader: 'Termine, an die Ihr Team erinnert werden möchte, erscheinen hier.',
     noRemindersHint: 'Öffnen Sie in einer Tabelle den Kopf einer Datumsspalte und schalten Sie deren Erinnerung ein.',
     nothing: 'Nichts ist fällig',
     me: 'In den nächsten { $count } Tagen steht für Sie kein Termin an.',

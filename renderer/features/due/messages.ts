@@ -5,6 +5,7 @@ export const t = translator('due', {
   failed: 'The dates could not be read',
   notRefreshed: 'This list may be out of date. { $reason }',
   noReminders: 'No reminders yet',
+  noRemindersReader: 'Dates that your team wants to be reminded of appear here.',
   noRemindersHint: 'In a table, open the heading of a date column and switch on its reminder.',
   nothing: 'Nothing is due',
   me: 'No date is waiting for you in the next { $count } days.',

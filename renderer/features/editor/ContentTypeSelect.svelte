@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CONTENT_KINDS, essenceOf, labelOf } from '../../../main/shared/content-type.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { t } from './messages.ts';
 
@@ -8,21 +9,25 @@
   }
   let { entry }: Props = $props();
 
+  const app = getApp();
+
   const essence = $derived(essenceOf(entry.contentType));
   const foreign = $derived(!CONTENT_KINDS.some((kind) => kind.contentType === essence));
 </script>
 
-<select
-  bind:value={() => essence, (contentType) => entry.setContentType(contentType)}
-  disabled={entry.readOnly}
-  aria-label={t('contentType')}
-  data-testid="content-type"
->
-  {#each CONTENT_KINDS as kind (kind.contentType)}
-    <option value={kind.contentType}>{kind.label}</option>
-  {/each}
-  {#if foreign}<option value={essence}>{labelOf(essence)}</option>{/if}
-</select>
+{#if !app.isReader}
+  <select
+    bind:value={() => essence, (contentType) => entry.setContentType(contentType)}
+    disabled={entry.readOnly}
+    aria-label={t('contentType')}
+    data-testid="content-type"
+  >
+    {#each CONTENT_KINDS as kind (kind.contentType)}
+      <option value={kind.contentType}>{kind.label}</option>
+    {/each}
+    {#if foreign}<option value={essence}>{labelOf(essence)}</option>{/if}
+  </select>
+{/if}
 
 <style>
   select {

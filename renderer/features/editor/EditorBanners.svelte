@@ -1,5 +1,7 @@
 <script lang="ts">
   import { GitMerge, HardDrive } from '@lucide/svelte';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import Message from '../../ui/Message.svelte';
@@ -20,6 +22,8 @@
     entry: Entry;
   }
   let { entry }: Props = $props();
+
+  const app = getApp();
   const offlineDevices = getOfflineDevices();
   const other = $derived(entry.remoteVersion?.siblings.at(-1));
   const charsets = $derived(
@@ -27,6 +31,14 @@
       ? charsetChoices(fromBase64(entry.current.value ?? ''))
       : [],
   );
+
+  /** Edits that were unsaved when this device became a reader. */
+  const isStranded = $derived(app.isReader && entry.dirty);
+  const EXTENSIONS = { markdown: '.md', json: '.json', text: '.txt' } as const;
+  const draftName = $derived.by(() => {
+    const title = entry.key.slice(entry.key.lastIndexOf('/') + 1);
+    return /\.\w+$/.test(title) ? title : title + EXTENSIONS[languageOf(entry.contentType)];
+  });
 
   function choose(charset: string): void {
     entry.chooseCharset(charset).catch((error: unknown) => notify('error', messageOf(error)));
@@ -37,9 +49,9 @@
   <Banner tone="info" testid="read-as">
     {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
     {#if entry.readAs.value.includes('\uFFFD')}{t('unreadableCharacters')}{/if}
-    {t('savedAsUtf8')}
+    {#if !app.isReader}{t('savedAsUtf8')}{/if}
     {#snippet actions()}
-      {#if charsets.length > 0 && !entry.dirty}<CharsetSelect
+      {#if charsets.length > 0 && !entry.dirty && !app.isReader}<CharsetSelect
           choices={charsets}
           chosen={entry.readAs?.charset ?? ''}
           onChoose={choose}
@@ -48,7 +60,7 @@
   </Banner>
 {/if}
 <!-- Offline devices are reported once, below the folder. -->
-{#if entry.mayBeStale && offlineDevices.mayHaveNewer.length === 0}
+{#if entry.mayBeStale && !app.isReader && offlineDevices.mayHaveNewer.length === 0}
   <Banner tone="info" testid="maybe-stale">
     <Message parts={t.rich('mayBeStale')} />
   </Banner>
@@ -56,16 +68,22 @@
 {#if entry.inConflict}
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
-    <Message parts={t.rich('inConflict', { count: entry.read?.siblings.length ?? 0 })} />
+    <Message
+      parts={t.rich(app.isReader ? 'inConflictReader' : 'inConflict', { count: entry.read?.siblings.length ?? 0 })}
+    />
     {#snippet actions()}
       <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
-        {t('merge')}
+        {t(app.isReader ? 'showVersions' : 'merge')}
       </a>
     {/snippet}
   </Banner>
 {/if}
-{#if entry.read?.otherTitle !== undefined}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
-{#if entry.saveError !== null}
+{#if entry.read?.otherTitle !== undefined && !app.isReader}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
+{#if isStranded}
+  {#await import('../access/UnsavedText.svelte') then { default: UnsavedText }}
+    <UnsavedText name={draftName} text={() => entry.text} onDiscard={() => offerUndo(entry.discardDraft())} />
+  {/await}
+{:else if entry.saveError !== null}
   <Banner tone="danger" testid="save-error">
     <strong>{t('notSaved')}</strong>
     {entry.saveError}
@@ -73,13 +91,13 @@
     {#snippet actions()}<Button onclick={() => void entry.save()}>{t('retry')}</Button>{/snippet}
   </Banner>
 {/if}
-{#if entry.saved.kind === 'here'}
+{#if entry.saved.kind === 'here' && !app.isReader}
   <Banner tone="warn" testid="here-only">
     {#snippet icon()}<HardDrive />{/snippet}
     <Message parts={t.rich('savedLocally')} />
   </Banner>
 {/if}
-{#if entry.remoteVersion !== null}
+{#if entry.remoteVersion !== null && !isStranded}
   <Banner tone="warn" testid="changed-elsewhere">
     <strong>
       {other === undefined
@@ -94,7 +112,7 @@
       </Button>
     {/snippet}
   </Banner>
-{:else if entry.draftRestored}
+{:else if entry.draftRestored && !app.isReader}
   <Banner tone="info" testid="draft-restored">
     {t('draftRestored')}
     {#snippet actions()}

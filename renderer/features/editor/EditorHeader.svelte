@@ -62,12 +62,12 @@
           at={version.writtenAt}
         />
       </span>
-    {:else if entry.read !== null}
+    {:else if entry.read !== null && !app.isReader}
       <span>{t('notSavedYet')}</span>
     {/if}
   </p>
   <div class="tools">
-    {#if entry.read !== null}
+    {#if entry.read !== null && !(app.isReader && entry.isNew)}
       <CopiesBadge {entry} />
       <!-- Notes and forms show the content type in their source view. -->
       {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
@@ -90,7 +90,7 @@
     >
       <History />
     </IconButton>
-    {#if !app.isPhone && languageOf(entry.contentType) === 'json'}
+    {#if !app.isPhone && !app.isReader && languageOf(entry.contentType) === 'json'}
       <IconButton
         label={t('printLabel')}
         disabled={entry.current === null}
@@ -100,22 +100,24 @@
         <QrCode />
       </IconButton>
     {/if}
-    <IconButton
-      label={t('move')}
-      disabled={entry.current === null}
-      data-testid="move-key"
-      onclick={() => app.moves.openDialog({ bucket: entry.bucket, key: entry.key, isFolder: false })}
-    >
-      <FolderInput />
-    </IconButton>
-    <IconButton
-      label={t('delete')}
-      disabled={entry.current === null}
-      data-testid="delete-key"
-      onclick={() => deletion.ask({ bucket: entry.bucket, key: entry.key })}
-    >
-      <Trash2 />
-    </IconButton>
+    {#if !app.isReader}
+      <IconButton
+        label={t('move')}
+        disabled={entry.current === null}
+        data-testid="move-key"
+        onclick={() => app.moves.openDialog({ bucket: entry.bucket, key: entry.key, isFolder: false })}
+      >
+        <FolderInput />
+      </IconButton>
+      <IconButton
+        label={t('delete')}
+        disabled={entry.current === null}
+        data-testid="delete-key"
+        onclick={() => deletion.ask({ bucket: entry.bucket, key: entry.key })}
+      >
+        <Trash2 />
+      </IconButton>
+    {/if}
   </div>
 </header>
 

@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { FileX } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import { isFile } from '../../../main/shared/content-type.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import { Entry } from './entry.svelte.ts';
   import { notify } from '../../ui/notices.ts';
@@ -30,6 +32,9 @@
   const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
   onDestroy(() => entry.close());
   $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
+  /** Saves the edits that were left by a demotion, once the device may write again. */
+  $effect(() => void (app.isReader || untrack(() => entry.autosaveNow())));
+
   let showHistory = $state(false);
   const fileArea = () => import('../files/FileArea.svelte');
   const textFileBar = () => import('../files/editing/TextFileBar.svelte').catch(() => null);
@@ -83,6 +88,7 @@
       { id: 'side-panel', label: t('sidePanel'), detail: t('commandGroup'), run: togglePanel },
       {
         id: 'delete',
+        needs: 'editor',
         label: t('deleteNote'),
         detail: t('commandGroup'),
         can: () => entry.current !== null,
@@ -90,6 +96,7 @@
       },
       {
         id: 'label',
+        needs: 'editor',
         label: t('printLabel'),
         detail: t('commandGroup'),
         can: () => entry.current !== null,
@@ -103,6 +110,7 @@
       },
       {
         id: 'merge-key',
+        needs: 'editor',
         label: t('mergeNote'),
         detail: t('commandGroup'),
         can: () => entry.inConflict,
@@ -139,12 +147,20 @@
       isCalm={entry.offline !== null}
       onRetry={() => void entry.load()}
     />
+  {:else if app.isReader && entry.isNew && !entry.dirty}
+    <EmptyState title={t(entry.tombstone === null ? 'noSuchNote' : 'noteDeleted')}>
+      {#snippet icon()}<FileX />{/snippet}
+    </EmptyState>
   {:else}
     {#if !entry.binary && entry.current !== null && isFile(entry.current.contentType)}
       {#key JSON.stringify([bucket, entryKey])}
         {#await textFileBar() then bar}
           {#if bar !== null}
-            <bar.default name={{ bucket, key: entryKey }} canOpen={!entry.dirty && !entry.inConflict} />
+            <bar.default
+              name={{ bucket, key: entryKey }}
+              version={entry.current}
+              canOpen={!entry.dirty && !entry.inConflict}
+            />
           {/if}
         {/await}
       {/key}

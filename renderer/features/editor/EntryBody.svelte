@@ -100,6 +100,7 @@
       },
       {
         id: 'keep-mine',
+        needs: 'editor',
         label: t('keepMineBeside'),
         detail: t('commandGroup'),
         can: () => entry.remoteVersion !== null && entry.dirty,

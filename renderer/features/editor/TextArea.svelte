@@ -76,7 +76,7 @@
     app.actions.offer([
       {
         id: 'find-in-text',
-        label: t('findAndReplace'),
+        label: t(app.isReader ? 'findInText' : 'findAndReplace'),
         detail: t('commandGroup'),
         can: () => editor !== null,
         run: () => editor?.find(),
@@ -147,7 +147,10 @@
     $effect(() => {
       const language = languageOf(entry.contentType);
       const shownPage = language === 'markdown' && note.isPage ? page : null;
-      editor?.show({ text: entry.text, language, readOnly: entry.readOnly, page: shownPage }, live.remoteEdit);
+      editor?.show(
+        { text: entry.text, language, readOnly: entry.readOnly, isViewer: app.isReader, page: shownPage },
+        live.remoteEdit,
+      );
     });
     $effect(() => editor?.markError(faultAt));
     $effect(() =>

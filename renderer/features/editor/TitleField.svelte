@@ -17,7 +17,7 @@
 
   let typed = $state<string | null>(null);
   let field = $state<HTMLInputElement>();
-  const canRename = $derived(entry.current !== null);
+  const canRename = $derived(entry.current !== null && !app.isReader);
 
   async function begin(): Promise<void> {
     if (!canRename) return;
@@ -77,7 +77,7 @@
 
 <svelte:window onkeydown={onscreenkey} />
 
-{#if typed === null}
+{#if typed === null || app.isReader}
   <h2 title={visible(entry.key)}>
     {#if canRename}<button type="button" title={t('renameHint')} data-testid="title" onclick={() => void begin()}>
         <span>{visible(entry.key)}</span>

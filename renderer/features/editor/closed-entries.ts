@@ -28,6 +28,10 @@ export class ClosedEntries {
     return this.#all.size === 0;
   }
 
+  get names(): readonly KeyName[] {
+    return [...this.#all.values()].map(({ closed: { entry } }) => ({ bucket: entry.bucket, key: entry.key }));
+  }
+
   add(closed: ClosedEntry): void {
     this.#all.set(idOf(closed.entry), { closed, release: this.#moves.hold(closed.entry) });
   }

@@ -70,6 +70,8 @@ export interface TextEditorState {
   readonly text: string;
   readonly language: EditorLanguage;
   readonly readOnly: boolean;
+  /** The text is only there to be read: it raises no keyboard, and shows no placeholder or Markdown at the cursor. */
+  readonly isViewer: boolean;
   /** The extension that shows Markdown formatted; `null` shows the source. */
   readonly page: Extension | null;
 }
@@ -91,7 +93,7 @@ export class TextEditor {
     const bar = mount(FindBar, { target, props: { find } });
     return () => void unmount(bar);
   });
-  #shown: TextEditorState = { text: '', language: 'text', readOnly: false, page: null };
+  #shown: TextEditorState = { text: '', language: 'text', readOnly: false, isViewer: false, page: null };
   #reportsEdits = true;
   /** The offset and time of the last edit's end. */
   #lastEdit = { at: -1, ms: 0 };
@@ -119,8 +121,8 @@ export class TextEditor {
         effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
       });
     }
-    if (next.readOnly !== this.#shown.readOnly) {
-      const extension = next.readOnly ? EditorState.readOnly.of(true) : [];
+    if (next.readOnly !== this.#shown.readOnly || next.isViewer !== this.#shown.isViewer) {
+      const extension = [EditorState.readOnly.of(next.readOnly), EditorView.editable.of(!next.isViewer)];
       this.#view.dispatch({ effects: this.#readOnly.reconfigure(extension) });
     }
     const before = this.#shown.text;
@@ -365,5 +367,6 @@ const theme = EditorView.theme({
     outline: '1px solid var(--accent)',
   },
   '.cm-fault': { background: 'var(--danger-soft)', borderBottom: '2px solid var(--danger)' },
+  '.cm-content[contenteditable=false] .cm-placeholder': { display: 'none !important' },
   '.cm-placeholder': { color: 'var(--text-faint)' },
 });

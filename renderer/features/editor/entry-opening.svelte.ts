@@ -81,7 +81,7 @@ export class EntryOpening {
     // The read must include the closed entry's running save, which a prefetched read may lack.
     if (previous !== undefined) await previous.saving.lastSave;
     const reader = previous === undefined ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;
-    return merged(app.client, name(), await readOrBegin(reader, name(), app.overlays.isNewKey(name())));
+    return merged(app, name(), await readOrBegin(reader, name(), app.overlays.isNewKey(name())));
   }
 
   /** Starts a new key as the kind that the user chose. An existing value or draft takes precedence. */

@@ -51,7 +51,8 @@ export class EntrySaving {
   /** Invalid input waits for a correction, and a conflict with a remote version for the user's decision. */
   get canAutosave(): boolean {
     const { isEditable, invalidReason, remoteVersion } = this.#text;
-    return isEditable && invalidReason === null && remoteVersion === null && this.#syntaxError === null;
+    const isWritable = isEditable && !this.#context.app.isReader;
+    return isWritable && invalidReason === null && remoteVersion === null && this.#syntaxError === null;
   }
 
   get #syntaxError(): string | null {
@@ -137,6 +138,8 @@ export class EntrySaving {
     // Retry the merge, since further edits may have resolved the conflict. If it fails and the editor is closed, keep
     // both versions.
     if (remoteVersion !== null && !merge(remoteVersion) && isClosed()) this.#text.keepMine();
+    // A demoted device keeps the edits as a draft, and saves them if it becomes an editor again.
+    if (this.#context.app.isReader) return this.#autosave.retry();
     if (!this.canAutosave) return;
     const mayWait = !isUrgent && !this.mustExist;
     if (this.#text.dirty && this.#autosave.shouldYield(mayWait && collaborators()?.otherSavesFirst === true))

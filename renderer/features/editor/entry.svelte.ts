@@ -60,7 +60,7 @@ export class Entry {
   /** The charset and decoded text of a value that is not UTF-8. */
   readonly readAs = $derived.by(() => (this.inConflict ? null : (this.current?.text ?? null)));
   /** A key is also read-only while it moves: edits would stay behind under the old name. */
-  readonly readOnly = $derived.by(() => !this.#text.isEditable || this.#app.moves.isMoving(this));
+  readonly readOnly = $derived.by(() => this.#app.isReader || !this.#text.isEditable || this.#app.moves.isMoving(this));
   readonly canSave = $derived.by(
     () => !this.readOnly && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
   );

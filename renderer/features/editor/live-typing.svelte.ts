@@ -204,7 +204,7 @@ export class LiveTyping implements Collaborators {
   }
 
   #joinSaves(read: ReadResult): JoinedSaves | undefined {
-    if (this.#isUnseen || this.#entry.inConflict) return undefined;
+    if (this.#isUnseen || this.#entry.inConflict || this.#channel.isReader) return undefined;
     return joinSaves(read, this.#entry.savedText, (version, text) => this.#findSave(version, text));
   }
 

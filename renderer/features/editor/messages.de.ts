@@ -54,6 +54,12 @@ export default {
       '<strong>Dies ist möglicherweise eine ältere Version.</strong> Zu wenige Geräte mit einer Kopie sind erreichbar. Sie können weiterschreiben: Nichts, was andere geschrieben haben, geht verloren.',
     inConflict:
       '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Alle bleiben erhalten. Führen Sie sie zusammen, um weiterzuschreiben.',
+    inConflictReader:
+      '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Sie sehen die neueste, bis jemand sie zusammenführt.',
+    showVersions: 'Alle anzeigen',
+    noSuchNote: 'Es gibt keine Notiz mit diesem Titel',
+    noteDeleted: 'Dies wurde gelöscht',
+    findInText: 'In diesem Text suchen',
     merge: 'Zusammenführen',
     notSaved: 'Nicht gespeichert.',
     draftOutOfSpace:

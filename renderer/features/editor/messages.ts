@@ -52,6 +52,12 @@ export const t = translator('editor', {
     '<strong>This may be an older version.</strong> Too few of the devices that keep it can be asked. You can go on writing: nothing that others wrote is lost.',
   inConflict:
     '<strong>{ $count } versions were written at the same time.</strong> All are kept; merge them to go on writing.',
+  inConflictReader:
+    '<strong>{ $count } versions were written at the same time.</strong> You see the newest until somebody merges them.',
+  showVersions: 'Show all',
+  noSuchNote: 'There is no note with this title',
+  noteDeleted: 'This was deleted',
+  findInText: 'Find in this text',
   merge: 'Merge',
   notSaved: 'Not saved.',
   draftOutOfSpace:

@@ -48,7 +48,7 @@ export class MoveFollower {
     const read = hasLateEdit
       ? null
       : await readKey(client, to)
-          .then((found) => merged(client, to, found))
+          .then((found) => merged(this.#context.app, to, found))
           .catch(() => null);
     // The new key may still hold the deletion of an earlier move.
     const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;

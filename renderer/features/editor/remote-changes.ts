@@ -33,7 +33,7 @@ export class RemoteChanges {
     if (saving.deferRefresh()) return;
     const before = text.read;
     const read = await readKey(app.client, name())
-      .then((found) => merged(app.client, name(), found))
+      .then((found) => merged(app, name(), found))
       .catch(() => null);
     if (read === null) return;
     const move = await follower.find(read);

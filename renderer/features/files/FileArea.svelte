@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import { saveFile, type SaveOptions } from '../../ui/save-file.ts';
   import { formatSize } from '../../ui/size.ts';
+  import OpenVersion from './editing/OpenVersion.svelte';
   import { fileAddress } from './fetch-file.ts';
   import { fileKindLabel } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
@@ -74,6 +75,7 @@
       { id: 'save-file', label: t('commandSave'), detail: t('kindFile'), run: () => void file.save() },
       {
         id: 'open-file',
+        needs: 'editor',
         label: t('commandOpen'),
         detail: t('kindFile'),
         can: () => canOpen,
@@ -85,7 +87,7 @@
 
 <div class="file" data-testid="file">
   <EditStatus {name} />
-  {#if isInConflict}<FileVersions {name} {read} />{/if}
+  {#if isInConflict}<FileVersions {name} {read} canResolve={!app.isReader} />{/if}
   <div class="bar">
     {#if transfer === null || file.size === 0}
       <p data-testid="file-kind">
@@ -102,7 +104,11 @@
     {#if file.transfer !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
         <X size={16} aria-hidden="true" />{t('stop')}
       </Button>{/if}
-    {#if canOpen}<Button data-testid="open-file" disabled={file.transfer !== null} onclick={() => void file.open()}>
+    {#if canOpen && app.isReader}<OpenVersion {name} {version} />{:else if canOpen}<Button
+        data-testid="open-file"
+        disabled={file.transfer !== null}
+        onclick={() => void file.open()}
+      >
         <ExternalLink size={16} aria-hidden="true" />{t('open')}
       </Button>{/if}
     <Button

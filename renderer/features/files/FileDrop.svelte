@@ -39,6 +39,7 @@
   function ondragover(event: DragEvent): void {
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
+    if (app.isReader) return void (event.dataTransfer.dropEffect = 'none');
     [isOver, isDropBlocked] = [true, isBlockedByDialog()];
     hovered = app.overlays.open === 'import' ? null : placeAt(event);
   }
@@ -52,6 +53,7 @@
     isOver = false;
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
+    if (app.isReader) return;
     if (isBlockedByDialog()) notify('info', t('closeDialogFirst'));
     else take(itemsIn(event.dataTransfer), placeAt(event));
   }
@@ -64,6 +66,7 @@
   }
 
   function onpaste(event: ClipboardEvent): void {
+    if (app.isReader) return;
     const isTyping =
       event.target instanceof Element && event.target.closest('input, textarea, [contenteditable="true"]') !== null;
     // The open import dialog accepts a replacement sheet, even while its folder field has the focus.
@@ -102,6 +105,7 @@
     app.actions.offer([
       {
         id: 'add-files',
+        needs: 'editor',
         label: t('addFiles'),
         detail: t('addFilesDetail'),
         can: () => place !== null,
@@ -109,6 +113,7 @@
       },
       {
         id: 'import-sheet',
+        needs: 'editor',
         label: t('importSheet'),
         detail: t('importSheetDetail'),
         run: () => app.overlays.showSheet(''),
@@ -118,15 +123,17 @@
 </script>
 
 <svelte:window {ondragover} {ondragleave} {ondrop} {ondropcapture} {onpaste} />
-<input
-  bind:this={input}
-  type="file"
-  multiple
-  tabindex="-1"
-  aria-hidden="true"
-  data-testid="add-files"
-  onchange={choose}
-/>
+{#if !app.isReader}
+  <input
+    bind:this={input}
+    type="file"
+    multiple
+    tabindex="-1"
+    aria-hidden="true"
+    data-testid="add-files"
+    onchange={choose}
+  />
+{/if}
 {#if isOver}
   <div class="over" data-testid="file-drop">
     <p>

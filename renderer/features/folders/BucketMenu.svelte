@@ -46,9 +46,15 @@
     const detail = visible(bucket);
     const remove = (): void => app.moves.askFor('deletion', [whole]);
     return app.actions.offer([
-      { id: 'rename-folder', label: t('commandRenameFolder'), detail, run: () => app.moves.openDialog(whole) },
+      {
+        id: 'rename-folder',
+        needs: 'editor',
+        label: t('commandRenameFolder'),
+        detail,
+        run: () => app.moves.openDialog(whole),
+      },
       { id: 'open-mirror', label: t('mirrorFolder'), detail, run: () => app.overlays.showMirror(bucket) },
-      { id: 'delete-folder', label: t('commandDeleteFolder'), detail, run: remove },
+      { id: 'delete-folder', needs: 'editor', label: t('commandDeleteFolder'), detail, run: remove },
     ]);
   });
 </script>
@@ -74,22 +80,26 @@
     >
       {#if children !== undefined}
         {@render children()}
-        <DropdownMenu.Separator class="menu-line" />
+        {#if !(app.isPhone && app.isReader)}<DropdownMenu.Separator class="menu-line" />{/if}
       {/if}
-      <DropdownMenu.Item class="menu-item" data-testid="open-add-files" onSelect={() => uploads.choose()}>
-        <FilePlus2 size={16} aria-hidden="true" />{t('addFiles')}
-      </DropdownMenu.Item>
+      {#if !app.isReader}
+        <DropdownMenu.Item class="menu-item" data-testid="open-add-files" onSelect={() => uploads.choose()}>
+          <FilePlus2 size={16} aria-hidden="true" />{t('addFiles')}
+        </DropdownMenu.Item>
+      {/if}
       {#if !app.isPhone}
         <DropdownMenu.Item class="menu-item" data-testid="open-export" onSelect={() => app.overlays.show('export')}>
           <FileOutput size={16} aria-hidden="true" />{t('export')}
         </DropdownMenu.Item>
-        <DropdownMenu.Item class="menu-item" data-testid="open-import" onSelect={() => app.overlays.show('import')}>
-          <FileInput size={16} aria-hidden="true" />{t('importFile')}
-        </DropdownMenu.Item>
-        <DropdownMenu.Separator class="menu-line" />
-        <DropdownMenu.Item class="menu-item" data-testid="open-sheet" onSelect={() => app.overlays.showSheet(bucket)}>
-          <FileSpreadsheet size={16} aria-hidden="true" />{t('importSheet')}
-        </DropdownMenu.Item>
+        {#if !app.isReader}
+          <DropdownMenu.Item class="menu-item" data-testid="open-import" onSelect={() => app.overlays.show('import')}>
+            <FileInput size={16} aria-hidden="true" />{t('importFile')}
+          </DropdownMenu.Item>
+          <DropdownMenu.Separator class="menu-line" />
+          <DropdownMenu.Item class="menu-item" data-testid="open-sheet" onSelect={() => app.overlays.showSheet(bucket)}>
+            <FileSpreadsheet size={16} aria-hidden="true" />{t('importSheet')}
+          </DropdownMenu.Item>
+        {/if}
         <DropdownMenu.Item class="menu-item" data-testid="save-csv" onSelect={() => app.overlays.showExport('csv')}>
           <Table2 size={16} aria-hidden="true" />{t('saveCsv')}
         </DropdownMenu.Item>
@@ -99,7 +109,7 @@
         <DropdownMenu.Separator class="menu-line" />
         {@const local = localParts()}
         {#if local !== undefined}<local.KeepMenuItem {bucket} />{/if}
-        {#each folderActions(app, bucket) as { id, label, key, run } (id)}
+        {#each folderActions(app, bucket).filter((action) => app.allows(action)) as { id, label, key, run } (id)}
           {@const Icon = ICONS[id]}
           <DropdownMenu.Item class="menu-item" data-testid={id} onSelect={run}>
             <Icon size={16} aria-hidden="true" />{label}{#if key !== undefined}<span class="key">

@@ -15,6 +15,7 @@
     return actions.offer([
       {
         id: 'undo-job',
+        needs: 'editor',
         label: t('undoJob', { kind: job.kind }),
         detail: t('itemCount', { count: job.done }),
         run: () => void moves.undo(job),

@@ -103,11 +103,17 @@
     else if (event.key === '/') searchField?.focus();
     else if (event.key === 'd') app.router.go({ screen: 'trash', bucket });
     else if (event.key === 'c' && selectedKey !== null) copiesOf = selectedKey;
-    else if (event.key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
-    else if (event.key === 'F2' && openKey === undefined) commands.move();
     else if (event.key === 'Backspace' && browser.folder !== '') browser.leave();
     else if (event.key === 'Enter' && selected !== null && !elsewhere) open(selected);
-    else if (event.key === 'Delete' && commands.items.length > 0) commands.delete();
+    else return !app.isReader && change(event);
+    return true;
+  }
+
+  /** Handles the keys that write. Returns true if the key was handled. */
+  function change({ key }: KeyboardEvent): boolean {
+    if (key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
+    else if (key === 'F2' && openKey === undefined) commands.move();
+    else if (key === 'Delete' && commands.items.length > 0) commands.delete();
     else return false;
     return true;
   }
@@ -119,8 +125,19 @@
     const note = isOne ? commands.notes[0] : undefined;
     const items: readonly (MenuItem | false | undefined)[] = [
       isOne && { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) },
-      { id: 'rename', label: t(isOne ? 'menuMove' : 'menuMoveMany'), key: 'F2', run: () => commands.move() },
-      commands.areOnlyNotes && { id: 'duplicate', label: t('menuDuplicate'), run: () => void commands.duplicate() },
+      {
+        id: 'rename',
+        needs: 'editor',
+        label: t(isOne ? 'menuMove' : 'menuMoveMany'),
+        key: 'F2',
+        run: () => commands.move(),
+      },
+      commands.areOnlyNotes && {
+        id: 'duplicate',
+        needs: 'editor',
+        label: t('menuDuplicate'),
+        run: () => void commands.duplicate(),
+      },
       commands.areOnlyNotes && {
         id: 'favourite',
         label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
@@ -130,7 +147,7 @@
       note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
       localParts()?.localFilesOf(app).actionFor(commands.items),
       !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
-      { id: 'delete', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
+      { id: 'delete', needs: 'editor', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
     ];
     return items.filter((item) => item !== false && item !== undefined);
   });
@@ -214,6 +231,7 @@
       },
       {
         id: 'move',
+        needs: 'editor',
         label: t('commandMove'),
         detail: t('commandGroup'),
         can: () => commands.items.length > 0,
@@ -221,6 +239,7 @@
       },
       {
         id: 'delete-chosen',
+        needs: 'editor',
         label: t('commandDelete'),
         detail: t('commandGroup'),
         can: () => commands.items.length > 0 && (selection.isActive || selectedKey !== openKey),
@@ -228,6 +247,7 @@
       },
       {
         id: 'duplicate',
+        needs: 'editor',
         label: t('menuDuplicate'),
         detail: t('commandGroup'),
         can: () => commands.areOnlyNotes || (!selection.isActive && openKey !== undefined),

@@ -61,21 +61,23 @@
           /{visible(browser.folder)}
         </span>{/if}
     </h2>
-    {#if app.isPhone}<PhotoButton
+    {#if app.isPhone && !app.isReader}<PhotoButton
         onPhoto={(photos) =>
           uploads.add(
             { bucket: browser.bucket, folder: browser.folder },
             photos.map((file) => ({ file, path: titleOf(file) })),
           )}
       />{/if}
-    <IconButton
-      label={t('newNote')}
-      title={t('newNoteTitle')}
-      data-testid="new-key"
-      onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
-    >
-      <Plus />
-    </IconButton>
+    {#if !app.isReader}
+      <IconButton
+        label={t('newNote')}
+        title={t('newNoteTitle')}
+        data-testid="new-key"
+        onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
+      >
+        <Plus />
+      </IconButton>
+    {/if}
     <ViewSwitch {folder} />
     <BucketMenu bucket={browser.bucket}>
       <DropdownMenu.RadioGroup value={browser.order} aria-label={t('sortOrder')}>

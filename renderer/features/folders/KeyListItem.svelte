@@ -86,7 +86,7 @@
   data-key={folder?.path ?? row?.key}
   onpointerdown={readAhead}
   {onclick}
-  draggable={!app.isPhone}
+  draggable={!app.isPhone && !app.isReader}
   {ondragstart}
   {@attach folder && dropInto(app.moves, { bucket: browser.bucket, key: folder.path })}
 >

@@ -2,9 +2,11 @@
   /** The context menu for the entries of a list. */
   import { ContextMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
+  import type { Restricted } from '../../context/access.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import Kbd from '../../ui/Kbd.svelte';
 
-  export interface MenuItem {
+  export interface MenuItem extends Restricted {
     readonly id: string;
     readonly label: string;
     readonly key?: string;
@@ -20,6 +22,10 @@
   }
   let { items, onPick, onLeave, children }: Props = $props();
 
+  const app = getApp();
+
+  const offered = $derived(items.filter((item) => app.allows(item)));
+
   function leave(event: Event): void {
     if (onLeave === undefined) return;
     event.preventDefault();
@@ -27,7 +33,7 @@
   }
 
   function pick(event: MouseEvent): void {
-    if (event.target instanceof Element && !onPick(event.target)) event.stopPropagation();
+    if (event.target instanceof Element && !(onPick(event.target) && offered.length > 0)) event.stopPropagation();
   }
 </script>
 
@@ -45,7 +51,7 @@
       data-testid="key-menu"
       onCloseAutoFocus={leave}
     >
-      {#each items as { id, label, key, run } (id)}
+      {#each offered as { id, label, key, run } (id)}
         <ContextMenu.Item class="menu-item" data-testid="menu-{id}" onSelect={run}>
           {label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}
         </ContextMenu.Item>

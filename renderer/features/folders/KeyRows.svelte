@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { FilePlus, Image, SearchX, TriangleAlert } from '@lucide/svelte';
+  import { FilePlus, FolderOpen, Image, SearchX, TriangleAlert } from '@lucide/svelte';
   import { Virtualizer } from 'virtua/svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -113,6 +113,8 @@
     {#snippet icon()}<SearchX />{/snippet}
     {#snippet action()}<Button onclick={() => browser.setSearch('')}>{t('clearSearch')}</Button>{/snippet}
   </EmptyState>
+{:else if app.isReader}
+  <EmptyState title={t('emptyTitle')}>{#snippet icon()}<FolderOpen />{/snippet}</EmptyState>
 {:else}
   <EmptyState title={t('emptyTitle')} text={t('emptyText')}>
     {#snippet icon()}<FilePlus />{/snippet}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The actions for the chosen entries of a list. */
   import { CheckCheck, CopyPlus, FolderInput, Trash2, X } from '@lucide/svelte';
+  import { getApp } from '../../context/app.svelte.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import type { ListCommands } from './list-commands.svelte.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
@@ -11,6 +12,8 @@
     commands: ListCommands;
   }
   let { selection, commands }: Props = $props();
+
+  const app = getApp();
   const count = $derived(selection.entries.length);
 </script>
 
@@ -19,30 +22,32 @@
   <IconButton label={t('chooseAll')} data-testid="chosen-all" onclick={() => void selection.chooseAll()}>
     <CheckCheck />
   </IconButton>
-  <IconButton
-    label={t('menuMoveMany')}
-    disabled={count === 0}
-    data-testid="chosen-move"
-    onclick={() => commands.move()}
-  >
-    <FolderInput />
-  </IconButton>
-  <IconButton
-    label={t('menuDuplicate')}
-    disabled={!commands.areOnlyNotes}
-    data-testid="chosen-duplicate"
-    onclick={() => void commands.duplicate()}
-  >
-    <CopyPlus />
-  </IconButton>
-  <IconButton
-    label={t('menuDelete')}
-    disabled={count === 0}
-    data-testid="chosen-delete"
-    onclick={() => commands.delete()}
-  >
-    <Trash2 />
-  </IconButton>
+  {#if !app.isReader}
+    <IconButton
+      label={t('menuMoveMany')}
+      disabled={count === 0}
+      data-testid="chosen-move"
+      onclick={() => commands.move()}
+    >
+      <FolderInput />
+    </IconButton>
+    <IconButton
+      label={t('menuDuplicate')}
+      disabled={!commands.areOnlyNotes}
+      data-testid="chosen-duplicate"
+      onclick={() => void commands.duplicate()}
+    >
+      <CopyPlus />
+    </IconButton>
+    <IconButton
+      label={t('menuDelete')}
+      disabled={count === 0}
+      data-testid="chosen-delete"
+      onclick={() => commands.delete()}
+    >
+      <Trash2 />
+    </IconButton>
+  {/if}
   <IconButton label={t('chooseNone')} data-testid="chosen-clear" onclick={() => selection.clear()}><X /></IconButton>
 </div>
 

@@ -1,8 +1,9 @@
 /** The actions for a whole folder, shared by all folder menus. */
+import type { Restricted } from '../../context/access.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
-export interface FolderAction {
+export interface FolderAction extends Restricted {
   readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'open-mirror' | 'bucket-settings' | 'delete-folder';
   readonly label: string;
   /** The action's shortcut key in the list. */
@@ -16,11 +17,11 @@ export function folderActions(
 ): readonly FolderAction[] {
   const whole = { bucket, key: '', isFolder: true };
   return [
-    { id: 'rename-folder', label: t('renameFolder'), run: () => moves.openDialog(whole) },
-    { id: 'open-back', label: t('restoreFolder'), run: () => overlays.showRestore(bucket, null) },
+    { id: 'rename-folder', needs: 'editor', label: t('renameFolder'), run: () => moves.openDialog(whole) },
+    { id: 'open-back', needs: 'editor', label: t('restoreFolder'), run: () => overlays.showRestore(bucket, null) },
     { id: 'open-trash', label: t('trash'), key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
     { id: 'open-mirror', label: t('mirrorFolder'), run: () => overlays.showMirror(bucket) },
     { id: 'bucket-settings', label: t('folderSettings'), run: () => router.go({ screen: 'folder', bucket }) },
-    { id: 'delete-folder', label: t('deleteFolder'), run: () => moves.askFor('deletion', [whole]) },
+    { id: 'delete-folder', needs: 'editor', label: t('deleteFolder'), run: () => moves.askFor('deletion', [whole]) },
   ];
 }

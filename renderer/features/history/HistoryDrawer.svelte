@@ -72,7 +72,7 @@
     const isInText = event.target instanceof Element && event.target.closest('[data-scrolls]') !== null;
     if (isTurn) history.isPage = !history.isPage;
     else if (by !== undefined && !(isInText && event.key.length > 1)) history.choose(history.index + by);
-    else if (event.key === 'r') void restore();
+    else if (event.key === 'r' && !app.isReader) void restore();
     else return;
     event.preventDefault();
   }
@@ -89,29 +89,25 @@
     <Banner tone="warn" testid="history-unfinished">
       <strong>{t('notAllBack')}</strong>
       {t('notAllBackDetail')}
-      {#snippet actions()}<Button
-          busy={history.restoring}
-          data-testid="history-go-on"
-          onclick={() => void history.resume()}
-        >
-          {t('resume')}
-        </Button>{/snippet}
+      {#snippet actions()}{#if !app.isReader}
+          <Button busy={history.restoring} data-testid="history-go-on" onclick={() => void history.resume()}>
+            {t('resume')}
+          </Button>
+        {/if}{/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
     {@const writers = new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
       <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />
-      {#snippet actions()}<Button
-          busy={history.restoring}
-          data-testid="history-apart"
-          onclick={() => void history.undoMerge()}
-        >
-          {t('takeApart')}
-        </Button>{/snippet}
+      {#snippet actions()}{#if !app.isReader}
+          <Button busy={history.restoring} data-testid="history-apart" onclick={() => void history.undoMerge()}>
+            {t('takeApart')}
+          </Button>
+        {/if}{/snippet}
     </Banner>
   {/if}
-  {#if history.currentCount > 1}
+  {#if history.currentCount > 1 && !app.isReader}
     <Banner tone="conflict" testid="history-conflict">
       {t('siblingsNow', { count: history.currentCount })}
     </Banner>
@@ -138,24 +134,26 @@
       <VersionList {history} />
       <Comparison {history} />
     </div>
-    <footer>
-      <p class="keys">
-        <Message parts={t.rich('historyKeys')}>
-          {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
-              keys={['r']}
-            />{/snippet}
-        </Message>
-      </p>
-      <Button
-        variant="primary"
-        busy={history.restoring}
-        disabled={!history.canRestore}
-        data-testid="history-restore"
-        onclick={() => void restore()}
-      >
-        <RotateCcw aria-hidden="true" />{t('restoreThis')}
-      </Button>
-    </footer>
+    {#if !app.isReader}
+      <footer>
+        <p class="keys">
+          <Message parts={t.rich('historyKeys')}>
+            {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
+                keys={['r']}
+              />{/snippet}
+          </Message>
+        </p>
+        <Button
+          variant="primary"
+          busy={history.restoring}
+          disabled={!history.canRestore}
+          data-testid="history-restore"
+          onclick={() => void restore()}
+        >
+          <RotateCcw aria-hidden="true" />{t('restoreThis')}
+        </Button>
+      </footer>
+    {/if}
   {/if}
 </Drawer>
 

@@ -48,17 +48,19 @@
   <Button variant="ghost" data-testid="trash-history" onclick={onLook}>
     <History aria-hidden="true" /><Message parts={t.rich('rowHistory', { name: visible(row.key) })} {hidden} />
   </Button>
-  <Button
-    busy={trash.isUndeleting(row)}
-    disabled={trash.isBusy}
-    data-testid="trash-undelete"
-    onclick={() => void trash.undelete(row)}
-  >
-    <RotateCcw aria-hidden="true" /><Message parts={t.rich('rowUndelete', { name: visible(row.key) })} {hidden} />
-  </Button>
-  <IconButton label={tSpace('deleteItem', { name: visible(row.key) })} data-testid="trash-for-good" onclick={onEmpty}>
-    <Trash2 />
-  </IconButton>
+  {#if !app.isReader}
+    <Button
+      busy={trash.isUndeleting(row)}
+      disabled={trash.isBusy}
+      data-testid="trash-undelete"
+      onclick={() => void trash.undelete(row)}
+    >
+      <RotateCcw aria-hidden="true" /><Message parts={t.rich('rowUndelete', { name: visible(row.key) })} {hidden} />
+    </Button>
+    <IconButton label={tSpace('deleteItem', { name: visible(row.key) })} data-testid="trash-for-good" onclick={onEmpty}>
+      <Trash2 />
+    </IconButton>
+  {/if}
   {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}
 </div>
 

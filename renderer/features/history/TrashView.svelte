@@ -50,7 +50,7 @@
     const row = trash.rows[trash.selected];
     if (event.key === 'j' || event.key === 'ArrowDown') trash.select(trash.selected + 1);
     else if (event.key === 'k' || event.key === 'ArrowUp') trash.select(trash.selected - 1);
-    else if (event.key === 'r' && row !== undefined) void trash.undelete(row);
+    else if (event.key === 'r' && !app.isReader && row !== undefined) void trash.undelete(row);
     else if (event.key === 'Enter' && row !== undefined && !elsewhere) looking = row;
     else if (event.key === 'd' || event.key === 'Escape') app.router.go(back);
     else return false;
@@ -62,6 +62,7 @@
     app.actions.offer([
       {
         id: 'bring-back',
+        needs: 'editor',
         label: t('undeleteSelected'),
         detail: t('trash'),
         can: () => chosen !== undefined,
@@ -76,12 +77,20 @@
       },
       {
         id: 'delete-for-good',
+        needs: 'editor',
         label: tSpace('deleteSelected'),
         detail: t('trash'),
         can: () => chosen !== undefined,
         run: () => chosen !== undefined && emptyRow(chosen),
       },
-      { id: 'empty-trash', label: tSpace('emptyTrash'), detail: t('trash'), can: () => canEmpty, run: emptyShown },
+      {
+        id: 'empty-trash',
+        needs: 'editor',
+        label: tSpace('emptyTrash'),
+        detail: t('trash'),
+        can: () => canEmpty,
+        run: emptyShown,
+      },
     ]),
   );
 
@@ -122,14 +131,16 @@
         </select>
       </label>
     {/if}
-    {#if count > 0}<p class="keys">
+    {#if count > 0 && !app.isReader}<p class="keys">
         <Message parts={t.rich('trashKeys')}>
           {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet undelete()}<Kbd
               keys={['r']}
             />{/snippet}{#snippet open()}<Kbd keys={['Enter']} />{/snippet}
         </Message>
       </p>{/if}
-    <Button disabled={!canEmpty} data-testid="empty-trash" onclick={emptyShown}>{tSpace('emptyTrash')}</Button>
+    {#if !app.isReader}
+      <Button disabled={!canEmpty} data-testid="empty-trash" onclick={emptyShown}>{tSpace('emptyTrash')}</Button>
+    {/if}
   </header>
   <EmptyingBanner />
   {#if count > 0}
@@ -162,7 +173,7 @@
   {/if}
 </div>
 
-{#if emptying !== null}<EmptyTrashDialog scope={emptying} onClose={() => (emptying = null)} />{/if}
+{#if emptying !== null && !app.isReader}<EmptyTrashDialog scope={emptying} onClose={() => (emptying = null)} />{/if}
 {#if looking !== null}
   <HistoryDrawer bucket={looking.bucket} entryKey={looking.key} onClose={() => (looking = null)} />
 {/if}

@@ -60,9 +60,11 @@
   >
     {#if mirror === undefined}
       <form id="mirror-start" class="rows" onsubmit={start}>
-        <p>{t('intro')}</p>
+        <p>{t(app.isReader ? 'introReader' : 'intro')}</p>
         <DiskFolderField label={t('diskFolder')} bind:value={dir} {error} />
-        <p class="quiet">{t('joinHint', { folder })}</p>
+        {#if !app.isReader}
+          <p class="quiet">{t('joinHint', { folder })}</p>
+        {/if}
       </form>
     {:else}
       {@const { question, problems, problemCount, conflicts } = mirror}
@@ -76,7 +78,7 @@
             <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
               {t(question.files > 0 ? 'restore' : 'resume')}
             </Button>
-            {#if question.files > 0}
+            {#if question.files > 0 && !app.isReader}
               <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>{t('delete')}</Button>
             {/if}
           </div>

@@ -14,7 +14,7 @@
 
 <section aria-labelledby="settings-mirror" data-testid="settings-mirror">
   <h2 id="settings-mirror">{t('heading')}</h2>
-  {#if mirror === undefined}<p>{t('intro')}</p>{:else}<MirrorLine {mirror} />{/if}
+  {#if mirror === undefined}<p>{t(app.isReader ? 'introReader' : 'intro')}</p>{:else}<MirrorLine {mirror} />{/if}
   <Button onclick={() => app.overlays.showMirror(bucket)}>{t(mirror === undefined ? 'open' : 'manage')}</Button>
 </section>
 

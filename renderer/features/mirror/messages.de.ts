@@ -5,6 +5,8 @@ export default {
   mirrorWindow: {
     heading: 'Ordner auf diesem Computer',
     title: '„{ $folder }“ abgleichen',
+    introReader:
+      'Ringleaf hält eine Kopie dieses Ordners als gewöhnliche Dateien auf diesem Computer aktuell. Was Sie in diesen Dateien ändern, erreicht das Team nicht.',
     intro:
       'Die Notizen und Dateien liegen dann auch in einem Ordner auf diesem Computer, wo jedes Programm sie nutzen kann. Änderungen gehen in beide Richtungen.',
     joinHint: 'Dateien, die schon in diesem Ordner liegen, kommen für das ganze Team zu „{ $folder }“ hinzu.',

@@ -3,6 +3,8 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('mirrorWindow', {
   heading: 'Folder on this computer',
   title: 'Keep “{ $folder }” in step',
+  introReader:
+    'Ringleaf keeps a copy of this folder as ordinary files on this computer. What you change in those files does not reach the team.',
   intro:
     'Its notes and files also stay in a folder on this computer, where any program can use them. Changes go both ways.',
   joinHint: 'Files that are already in that folder are added to “{ $folder }”, for the whole team.',

@@ -13,7 +13,7 @@ import { t } from './messages.ts';
 
 const OFFERED_MAX = 12;
 
-type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
+type LinkApp = Pick<App, 'client' | 'router' | 'overlays' | 'isReader'>;
 
 /**
  * Opens a web link in the browser and a note in this window. A missing note opens empty, and is not saved until the
@@ -26,7 +26,7 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(link.target) }));
   if (found !== 'missing') return openTarget(app, found);
   const name = newNameOf(link, note);
-  if (name === undefined) return notify('info', t('deadLink'));
+  if (name === undefined || app.isReader) return notify('info', t('deadLink'));
   app.overlays.offerNote(name);
   notify('info', t('noteMissing', { name: visible(name.key) }));
   app.router.go({ screen: 'keys', ...name });

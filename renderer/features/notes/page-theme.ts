@@ -213,6 +213,7 @@ export const pageTheme = EditorView.theme({
     visibility: 'hidden',
   },
   '.note-frame:focus-within .note-table-bar, .note-frame:hover .note-table-bar': { visibility: 'visible' },
+  '.cm-content[aria-readonly=true] .note-frame .note-table-bar': { visibility: 'hidden' },
   '.note-table-bar button': {
     padding: '0 0.5rem',
     border: '0',

@@ -78,7 +78,13 @@ const marks = (picture: PageParts['picture']): Extension =>
   );
 
 function decorationsOf({ state, viewport, hasFocus }: EditorView, picture: PageParts['picture']): DecorationSet {
-  return pageDecorations({ state, from: viewport.from, to: viewport.to, hasFocus, picture });
+  return pageDecorations({
+    state,
+    from: viewport.from,
+    to: viewport.to,
+    hasFocus: hasFocus && state.facet(EditorView.editable),
+    picture,
+  });
 }
 
 /** Opens the link or embed at the cursor, for keyboard users. */
@@ -102,7 +108,8 @@ function following(onFollow: PageParts['onFollow']): Extension {
     if (!isLink) return null;
     const at = view.posAtDOM(event.target);
     const link = linkAt(view.state, at);
-    return link === null || (view.hasFocus && isWritingIn(view.state.selection, link.from, link.to)) ? null : link;
+    const isWriting = view.hasFocus && view.state.facet(EditorView.editable);
+    return link === null || (isWriting && isWritingIn(view.state.selection, link.from, link.to)) ? null : link;
   };
   return EditorView.domEventHandlers({
     mousedown(event, view) {

@@ -5,6 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { whomToAsk } from '../access/access-text.ts';
   import { BucketSettingsForm } from './bucket-settings.svelte.ts';
   import { explainSettings } from './bucket-text.ts';
   import { notify } from '../../ui/notices.ts';
@@ -71,7 +72,9 @@
     />
   {:else}
     <form {onsubmit} aria-labelledby="settings-bucket">
-      <BucketFields {form} draft={form.draft} />
+      {#if app.isAdmin}
+        <BucketFields {form} draft={form.draft} />
+      {/if}
       <div class="meaning" aria-live="polite" data-testid="settings-meaning">
         <h3><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
         <ul>
@@ -83,22 +86,30 @@
           </p>
         {/each}
       </div>
-      <footer>
-        {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
-        {#if app.connection !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
-        <Button disabled={!form.isChanged || form.saving} data-testid="settings-discard" onclick={() => form.discard()}>
-          {t('discardChanges')}
-        </Button>
-        <Button
-          type="submit"
-          variant="primary"
-          busy={form.saving}
-          disabled={!form.canSave || app.connection !== 'open'}
-          data-testid="settings-save"
-        >
-          {t('saveForTeam')}
-        </Button>
-      </footer>
+      {#if app.isAdmin}
+        <footer>
+          {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
+          {#if app.connection !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
+          <Button
+            disabled={!form.isChanged || form.saving}
+            data-testid="settings-discard"
+            onclick={() => form.discard()}
+          >
+            {t('discardChanges')}
+          </Button>
+          <Button
+            type="submit"
+            variant="primary"
+            busy={form.saving}
+            disabled={!form.canSave || app.connection !== 'open'}
+            data-testid="settings-save"
+          >
+            {t('saveForTeam')}
+          </Button>
+        </footer>
+      {:else}
+        <p class="quiet" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p>
+      {/if}
     </form>
     <FolderFiles {bucket} />
   {/if}

@@ -49,17 +49,19 @@
 
 <form {onsubmit} data-testid="folder-files">
   <p>{files === null ? t('files') : t('filesSize', { size: formatSize(files.bytes) })}</p>
-  <label for={id}>{t('filesLimit')}</label>
-  <input
-    {id}
-    type="number"
-    min="0"
-    step="any"
-    placeholder={t('noLimit')}
-    bind:value={megabytes}
-    data-testid="folder-files-max"
-  />
-  <Button type="submit" disabled={!canSave} data-testid="folder-files-save">{t('limitFiles')}</Button>
+  {#if app.isAdmin}
+    <label for={id}>{t('filesLimit')}</label>
+    <input
+      {id}
+      type="number"
+      min="0"
+      step="any"
+      placeholder={t('noLimit')}
+      bind:value={megabytes}
+      data-testid="folder-files-max"
+    />
+    <Button type="submit" disabled={!canSave} data-testid="folder-files-save">{t('limitFiles')}</Button>
+  {/if}
   {#if failure !== ''}<p class="trouble" role="alert">{failure}</p>{/if}
 </form>
 

@@ -2,6 +2,7 @@
   /** The team's files by folder, and the largest ones. */
   import type { SpaceReport } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { formatSize } from '../../ui/size.ts';
@@ -12,6 +13,8 @@
     onEmpty: () => void;
   }
   let { report, onEmpty }: Props = $props();
+
+  const app = getApp();
 
   const id = $props.id();
   const items = $derived(report.folders.reduce((sum, { trashItems }) => sum + trashItems, 0));
@@ -52,7 +55,9 @@
   {/if}
   <div class="trash">
     <p data-testid="space-trash">{t('trashTotal', { count: items, size: formatSize(bytes) })}</p>
-    <Button disabled={items === 0} data-testid="empty-trash" onclick={onEmpty}>{t('emptyTrash')}</Button>
+    {#if !app.isReader}
+      <Button disabled={items === 0} data-testid="empty-trash" onclick={onEmpty}>{t('emptyTrash')}</Button>
+    {/if}
   </div>
 </section>
 

@@ -22,7 +22,7 @@
   const app = getApp();
 </script>
 
-{#if view.shape === 'text'}
+{#if view.shape === 'text' || (view.shape === 'count' && app.isReader)}
   {visibleText(view.text)}
 {:else if view.shape === 'tick'}
   {@const Box = view.isTicked ? SquareCheck : Square}

@@ -3,6 +3,7 @@
   import { SearchX } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import { Virtualizer } from 'virtua/svelte';
+  import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
@@ -30,6 +31,8 @@
     scroller: HTMLDivElement | undefined;
   }
   let { session, records, typing, folder, openKey, scroller = $bindable() }: Props = $props();
+
+  const app = getApp();
 
   const uid = $props.id();
   const { table, selection: mark, editing } = untrack(() => session);
@@ -70,9 +73,9 @@
     return [
       count === 1
         ? { id: 'open', label: t('open'), run: () => records.open() }
-        : { id: 'change', label: t('changeAll'), run: () => records.change() },
-      { id: 'rename', label: t('moveRecords', { count }), run: () => records.move() },
-      { id: 'delete', label: t('deleteRecords', { count }), run: () => records.delete(false) },
+        : { id: 'change', needs: 'editor', label: t('changeAll'), run: () => records.change() },
+      { id: 'rename', needs: 'editor', label: t('moveRecords', { count }), run: () => records.move() },
+      { id: 'delete', needs: 'editor', label: t('deleteRecords', { count }), run: () => records.delete(false) },
     ];
   });
 
@@ -92,12 +95,13 @@
     if (event.target !== scroller || inputMethod.takes(event)) return;
     if (editing.typed !== null) return passToEditor(event);
     if (event.altKey) return void (handleAltKey(event) && event.preventDefault());
-    if (entersNewRow(event)) {
+    if (!app.isReader && entersNewRow(event)) {
       event.preventDefault();
       return newName?.focus();
     }
     const pageRows = Math.max(1, Math.floor((scroller?.clientHeight ?? 0) / ROW_PX) - 2);
-    if (mark.move(event, pageRows) || handleCellKey(event)) event.preventDefault();
+    if (mark.move(event, pageRows) || (app.isReader ? openOnEnter(event) : handleCellKey(event)))
+      event.preventDefault();
   }
 
   function activeCell(): HTMLElement | null {
@@ -124,7 +128,7 @@
 
   /** The keys - and + begin a typed number, so a count changes with Alt and an arrow. */
   function handleAltKey({ key }: KeyboardEvent): boolean {
-    if (key === 'ArrowUp' || key === 'ArrowDown') records.addToCount(key === 'ArrowUp' ? 1 : -1);
+    if (!app.isReader && (key === 'ArrowUp' || key === 'ArrowDown')) records.addToCount(key === 'ArrowUp' ? 1 : -1);
     else if (key === 'Enter') activeCell()?.querySelector<HTMLElement>('[data-opens]')?.click();
     else return false;
     return true;
@@ -135,12 +139,13 @@
     cell: activeCell,
   });
   /** An editable grid would raise a touch screen's keyboard. On the names, letters are shortcuts. */
-  const takesText = $derived(!isTouchScreen && mark.column > 0);
+  const takesText = $derived(!isTouchScreen && mark.column > 0 && !app.isReader);
   $effect(() => (takesText && scroller !== undefined ? inputMethod.attach(scroller) : undefined));
   $effect(() => void (editing.typed === null && inputMethod.reset()));
 
   function onClipboard(event: ClipboardEvent): void {
     const command = event.type === 'copy' || event.type === 'cut' ? event.type : 'paste';
+    if (app.isReader && command !== 'copy') return;
     if (records[command](event.clipboardData)) event.preventDefault();
   }
 
@@ -161,6 +166,11 @@
     return (
       key === 'ArrowDown' && !shiftKey && !ctrlKey && !metaKey && !mark.isRange && mark.index === table.shown.length - 1
     );
+  }
+
+  function openOnEnter({ key }: KeyboardEvent): boolean {
+    if (key === 'Enter') records.open();
+    return key === 'Enter';
   }
 
   /** Handles a key for the active cell. Returns whether the key was handled. */
@@ -202,7 +212,7 @@
   function onclick(event: MouseEvent): void {
     const button = countButtonAt(event);
     if (button !== null) return addToCount(button);
-    if (isOnTick(event) && !event.shiftKey && !mark.isRange && editing.typed === null)
+    if (isOnTick(event) && !app.isReader && !event.shiftKey && !mark.isRange && editing.typed === null)
       void records.report(editing.toggle());
     else if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
   }
@@ -283,6 +293,7 @@
     role="grid"
     tabindex="0"
     aria-multiselectable="true"
+    aria-readonly={app.isReader || undefined}
     aria-label={t('recordsIn', { folder: visible(bucket) })}
     aria-rowcount={isGrouped ? lines.length + 3 : lines.length + 1}
     aria-colcount={table.columns.length}
@@ -343,7 +354,7 @@
             {/if}
           {/snippet}
         </Virtualizer>
-        {#if !hasNoMatches}<NewRow
+        {#if !hasNoMatches && !app.isReader}<NewRow
             title={table.nameTitle}
             onAdd={add}
             meant={(block, data) => asRecords(block, pasteConverter(data, block), table)}

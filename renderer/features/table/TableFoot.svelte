@@ -51,7 +51,7 @@
       <Table2 />{t('exportShown')}
     </Button>
   {/if}
-  {#if imported !== undefined}
+  {#if imported !== undefined && !app.isReader}
     <Button
       variant="ghost"
       data-testid="undo-import"

@@ -4,6 +4,7 @@
   import { tick } from 'svelte';
   import type { DeclaredKind } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import { columnKind, type Column } from './columns.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
@@ -20,6 +21,8 @@
     folder: FolderView;
   }
   let { table, folder }: Props = $props();
+
+  const app = getApp();
   const commands = getColumnCommands();
   const { selection, editing } = commands;
   const order = $derived(table.order);
@@ -121,7 +124,7 @@
     if (!event.altKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
     const step = event.key === 'ArrowLeft' ? -1 : 1;
     event.preventDefault();
-    if (event.shiftKey) {
+    if (event.shiftKey && !app.isReader) {
       void commands.move(name, place + step);
       void restoreFocus(name);
       return;
@@ -150,8 +153,8 @@
       <button
         type="button"
         class="sort"
-        title={t('columnTitle', { column: heading })}
-        draggable={column.name !== NAME_COLUMN}
+        title={t(app.isReader ? 'columnTitleReader' : 'columnTitle', { column: heading })}
+        draggable={column.name !== NAME_COLUMN && !app.isReader}
         onclick={() => sort(column.name, place)}
         onkeydown={(event) => onkeydown(event, column, place)}
         ondragstart={() => (moving = column.name)}
@@ -190,7 +193,7 @@
         onpointercancel={endResize}
         ondblclick={() => fit(column)}
       ></div>
-      {#if place === table.columns.length - 1}
+      {#if place === table.columns.length - 1 && !app.isReader}
         <button
           type="button"
           class="add"

@@ -49,16 +49,20 @@
       {@attach focusAfterScan}
     />
   </div>
-  <Button
-    data-testid="new-key"
-    title={t('newRecordTitle')}
-    onclick={() => app.overlays.showNewKey(table.bucket, 'record')}
-  >
-    <Plus />{t('new')}
-  </Button>
+  {#if !app.isReader}
+    <Button
+      data-testid="new-key"
+      title={t('newRecordTitle')}
+      onclick={() => app.overlays.showNewKey(table.bucket, 'record')}
+    >
+      <Plus />{t('new')}
+    </Button>
+  {/if}
   <ViewOptions {table} {views} />
   <ViewSwitch {folder} />
-  <BucketMenu bucket={table.bucket} />
+  {#if !(app.isPhone && app.isReader)}
+    <BucketMenu bucket={table.bucket} />
+  {/if}
 </header>
 
 <style>

@@ -4,6 +4,7 @@
   import { onDestroy, tick, untrack } from 'svelte';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
+  import { writeBlock } from '../../ui/clipboard-cells.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
@@ -119,6 +120,17 @@
     void tick().then(() => scroller?.focus());
   });
 
+  /** One line per unsaved cell: the record, the column, and the new value or the addition. */
+  function unsavedCells(): string {
+    return writeBlock(
+      editing.unsavedChanges(true).map(({ seen, column, written = '', addition }) => {
+        const value = written.startsWith('"') ? String(JSON.parse(written)) : written;
+        const added = addition && `${addition.amount > 0 ? '+' : ''}${addition.amount}`;
+        return [seen.key, table.schema.column(column)?.label ?? column, added ?? value];
+      }),
+    );
+  }
+
   /** Prints the selected rows, or else all that are shown. */
   function printLabels(): void {
     app.overlays.showLabels(bucket, hasSelection ? records.keys : table.shown.map(({ key }) => key));
@@ -128,6 +140,7 @@
     app.actions.offer([
       {
         id: 'labels',
+        needs: 'editor',
         label: t('printLabels'),
         detail: t('table'),
         can: () => !table.loading && table.shown.length > 0,
@@ -162,6 +175,12 @@
       onRetry={() => void table.reload()}
       busy={table.loading}
     />
+  {:else if app.isReader}
+    <EmptyState title={t('noRecords')}>
+      {#snippet icon()}<Table2 />{/snippet}{#snippet action()}<Button onclick={() => folder.choose('list')}>
+          {t('showList')}
+        </Button>{/snippet}
+    </EmptyState>
   {:else}
     <EmptyState title={t('noRecords')} text={t(table.others === 0 ? 'noRecordsText' : 'noRecordsBesideNotes')}>
       {#snippet icon()}<Table2 />{/snippet}
@@ -175,7 +194,11 @@
       {/snippet}
     </EmptyState>
   {/if}
-  {#if editing.failed > 0}
+  {#if editing.failed > 0 && app.isReader}
+    {#await import('../access/UnsavedText.svelte') then { default: UnsavedText }}
+      <UnsavedText name="{bucket}.tsv" text={unsavedCells} onDiscard={() => editing.discard()} />
+    {/await}
+  {:else if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">
       {t('unsaved', { count: editing.failed, reason: editing.unsaved[0]?.error ?? '' })}
       {#snippet actions()}<Button onclick={() => editing.retry()}>{t('saveAgain')}</Button>{/snippet}
@@ -202,15 +225,22 @@
         >
           {t('exportSelected')}
         </Button>{/if}
-      {#if !app.isPhone}<IconButton label={t('printLabels')} data-testid="many-labels" onclick={printLabels}>
-          <QrCode />
-        </IconButton>{/if}
-      <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
-      {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
-          {t('restoreSelected')}
-        </Button>{/if}
-      <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
-      <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>
+      {#if !app.isReader}{#if !app.isPhone}<IconButton
+            label={t('printLabels')}
+            data-testid="many-labels"
+            onclick={printLabels}
+          >
+            <QrCode />
+          </IconButton>{/if}
+        <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
+        {#if !app.isPhone}<Button
+            data-testid="many-back"
+            onclick={() => app.overlays.showRestore(bucket, records.keys)}
+          >
+            {t('restoreSelected')}
+          </Button>{/if}
+        <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
+        <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>{/if}
     </TableBar>
   {/if}
   <TableFoot
@@ -219,8 +249,8 @@
     hasChosen={hasSelection}
   />
 </section>
-{#if views.naming !== null}<ViewNameDialog {views} />{/if}
-{#if records.pendingEdit !== null}
+{#if views.naming !== null && !app.isReader}<ViewNameDialog {views} />{/if}
+{#if records.pendingEdit !== null && !app.isReader}
   <BulkEditDialog
     {table}
     {editing}
@@ -230,7 +260,9 @@
     onClose={() => (records.pendingEdit = null)}
   />
 {/if}
-<ColumnDialogs onLeave={() => scroller?.focus()} />
+{#if !app.isReader}
+  <ColumnDialogs onLeave={() => scroller?.focus()} />
+{/if}
 
 <style>
   .records {

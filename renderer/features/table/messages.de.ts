@@ -19,6 +19,7 @@ export default {
       'Ein Eintrag hat benannte Felder. Notizen und Dateien dieses Ordners finden Sie in der Liste.',
     showList: 'Liste anzeigen',
     name: 'Name',
+    columnTitleReader: '{ $column }: sortieren. Alt+← und Alt+→: schmaler, breiter',
     columnTitle: '{ $column }: sortieren. Alt+← und Alt+→: schmaler, breiter; mit Umschalt: nach links, nach rechts',
     conflict: 'Konflikt',
     offline: 'Nicht erreichbar',

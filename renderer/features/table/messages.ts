@@ -16,6 +16,7 @@ export const t = translator('table', {
   noRecordsBesideNotes: 'A record has fields with names. Notes and files of this folder are in its list.',
   showList: 'Show the list',
   name: 'Name',
+  columnTitleReader: '{ $column }: sort. Alt+← and Alt+→: narrower, wider',
   columnTitle: '{ $column }: sort. Alt+← and Alt+→: narrower, wider; with Shift: to the left, to the right',
   conflict: 'To merge',
   offline: 'Not here now',

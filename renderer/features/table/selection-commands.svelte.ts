@@ -82,6 +82,7 @@ export class SelectionCommands {
 
   /** Handles the undo and redo shortcuts. Returns whether the key was one of them. */
   handleUndoKey({ key, shiftKey }: KeyboardEvent): boolean {
+    if (this.#app.isReader) return false;
     const { editing } = this.#session;
     const letter = key.toLowerCase();
     if (letter === 'z' && !shiftKey) void this.report(editing.undo());
@@ -92,6 +93,7 @@ export class SelectionCommands {
 
   /** Edits the active cell, or opens the record or its merge screen if the cell cannot be edited in place. */
   edit(typed?: string): void {
+    if (this.#app.isReader) return this.open();
     const { editing, selection } = this.#session;
     const begun = editing.begin(typed);
     if (selection.row === undefined || begun === 'editing') return;
@@ -131,7 +133,7 @@ export class SelectionCommands {
     const { table, selection } = this.#session;
     if (selection.row !== undefined)
       this.#app.router.go({
-        screen: selection.row.inConflict ? 'merge' : 'keys',
+        screen: selection.row.inConflict && !this.#app.isReader ? 'merge' : 'keys',
         bucket: table.bucket,
         key: selection.row.key,
       });

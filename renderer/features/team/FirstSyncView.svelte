@@ -5,7 +5,8 @@
   import Progress from '../../ui/Progress.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Doctor } from '../diagnostics/doctor.svelte.ts';
-  import { firstSyncText, getFirstSync } from './first-sync.svelte.ts';
+  import { firstSyncText } from './first-sync-text.ts';
+  import { getFirstSync } from './first-sync.svelte.ts';
   import AddressForm from '../diagnostics/AddressForm.svelte';
   import FindingList from '../diagnostics/FindingList.svelte';
   import WelcomePage from './WelcomePage.svelte';

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MailOpen, UserCheck } from '@lucide/svelte';
   import type { InviteInfo, MemberInfo } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
 
@@ -17,6 +18,8 @@
     onWithdraw: () => void;
   }
   let { invite, member, busy, onWithdraw }: Props = $props();
+
+  const app = getApp();
 </script>
 
 <li data-testid="invitation" data-state={invite.used === null ? 'open' : 'used'}>
@@ -24,6 +27,9 @@
     <MailOpen size={18} aria-hidden="true" />
     <div>
       <p><TimeMessage parts={t.rich('invitationOpen')} at={invite.expiresAt} /></p>
+      {#if app.status?.teamAccess.enabled === true}<p class="quiet" data-testid="invitation-access">
+          {t('invitationGrants', { access: invite.access })}
+        </p>{/if}
       {#if invite.madeAt !== null}<p class="quiet">
           <TimeMessage parts={t.rich('invitationMade')} at={invite.madeAt} />
         </p>{/if}

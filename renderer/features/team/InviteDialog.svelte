@@ -6,6 +6,8 @@
   import MemberWords from '../../ui/MemberWords.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import AccessChoice from '../access/AccessChoice.svelte';
+  import { Grant } from '../access/grant.svelte.ts';
   import { Invitation } from './invitation.svelte.ts';
   import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
@@ -14,7 +16,9 @@
 
   const app = getApp();
   const invitation = new Invitation(app.client);
-  void invitation.create();
+  const grant = new Grant(app);
+  const access = $derived(grant.isPossible ? grant.access : null);
+  $effect(() => void invitation.replace(access));
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
   const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
@@ -28,6 +32,7 @@
   testid="invite-dialog"
   onClose={() => app.overlays.close()}
 >
+  <AccessChoice bind:value={grant.access} />
   {#if invitation.made !== null}
     <div class="link">
       <input
@@ -63,6 +68,7 @@
       {#if invitation.used === null}
         <p class="fine" data-testid="invite-expiry">
           <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
+          {t('inviteReplaced')}
         </p>
         {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
           <p class="fine" data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</p>
@@ -76,13 +82,13 @@
         {#if joiner !== null}<MemberWords words={joiner.words} testid="comer-words" />{/if}
       {/if}
     </div>
-  {:else if invitation.error === null}
+  {:else if invitation.error === null && grant.isPossible}
     <p class="fine"><Spinner /> {t('creatingInvite')}</p>
   {/if}
   {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
   {#if invitation.used !== null}
     <div class="again">
-      <Button data-testid="invite-another" onclick={() => void invitation.create()}>{t('inviteAnother')}</Button>
+      <Button data-testid="invite-another" onclick={() => void invitation.replace(access)}>{t('inviteAnother')}</Button>
     </div>
   {/if}
 </Dialog>

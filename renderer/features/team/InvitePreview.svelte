@@ -24,6 +24,7 @@
   </p>
   <MemberWords words={facts.words} large testid="invite-words" />
   <p class="fine">{t('compareWithInviter')}</p>
+  {#if facts.access !== undefined}<p data-testid="invite-access">{t('joinsWith', { access: facts.access })}</p>{/if}
   {#if isOver}
     <p class="over" data-testid="invite-over">
       <TriangleAlert size={15} aria-hidden="true" /><span>

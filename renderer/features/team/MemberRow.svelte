@@ -1,6 +1,7 @@
 <script lang="ts">
   import { UserMinus } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -8,6 +9,8 @@
   import { clockWarning } from '../../client/doctor-text.ts';
   import { writerAt, writerParts, writerShort, writerText } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import MemberAccess from '../access/MemberAccess.svelte';
+  import MemberNotices from '../access/MemberNotices.svelte';
   import Liveness from './Liveness.svelte';
   import { t } from './messages.ts';
 
@@ -19,6 +22,8 @@
     onRemove: (() => void) | undefined;
   }
   let { member, isBehind, onRemove }: Props = $props();
+
+  const app = getApp();
 
   const writer = $derived(writerAt(member));
   const parts = $derived(writerParts(writer));
@@ -47,6 +52,7 @@
     {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">
         {t('hintsQueued', { count: member.hintsFor })}
       </Badge>{/if}
+    {#if app.status?.teamAccess.enabled === true}<MemberAccess {member} />{/if}
     {#if !member.self && onRemove !== undefined}
       <Button
         variant="ghost"
@@ -59,6 +65,7 @@
     {/if}
   </div>
   <div class="words"><MemberWords words={member.words} /></div>
+  <MemberNotices {member} />
 </li>
 
 <style>

@@ -6,12 +6,15 @@
   import { writerAt, writerParts } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
+  import AccessChoice from '../access/AccessChoice.svelte';
+  import { Grant } from '../access/grant.svelte.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
   const pairingHost = getPairingHost();
+  const grant = new Grant(app);
   const asking = $derived(pairingHost.info.asking);
   const who = $derived(asking === null ? null : writerParts(writerAt(asking)));
   const minutes = $derived(
@@ -19,7 +22,7 @@
   );
 
   async function answer(isWelcome: boolean): Promise<void> {
-    const name = await pairingHost.answer(isWelcome);
+    const name = await pairingHost.answer(isWelcome, grant.access);
     if (name !== null) notify('success', t('guestAdmitted', { name }));
   }
 </script>
@@ -47,12 +50,18 @@
   </div>
   {#if asking !== null}
     <div class="words"><MemberWords words={asking.words} large testid="let-in-words" /></div>
+    <div class="grant"><AccessChoice bind:value={grant.access} /></div>
     <p class="warning">{t('refuseGuestHint')}</p>
   {/if}
   <div class="actions">
     {#if asking !== null}
       <Button data-testid="let-in-no" disabled={pairingHost.busy} onclick={() => void answer(false)}>{t('no')}</Button>
-      <Button variant="primary" data-testid="let-in-yes" disabled={pairingHost.busy} onclick={() => void answer(true)}>
+      <Button
+        variant="primary"
+        data-testid="let-in-yes"
+        disabled={pairingHost.busy || !grant.isPossible}
+        onclick={() => void answer(true)}
+      >
         {t('sameWordsAdmit')}
       </Button>
     {:else if pairingHost.info.openUntil !== null}
@@ -109,6 +118,10 @@
     --words-across: 2;
     --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
   }
+  .grant {
+    grid-column: 1 / -1;
+  }
+
   .asked .warning {
     grid-column: 1 / 3;
   }

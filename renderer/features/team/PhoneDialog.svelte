@@ -35,7 +35,7 @@
   {#if adding.made === null}
     <form onsubmit={submit}>
       <p>
-        {t('phoneText')}
+        {t(app.isReader || adding.readOnly ? 'phoneTextReadOnly' : 'phoneText')}
       </p>
       <p class="open-air" data-testid="phone-warning">
         <TriangleAlert size={16} aria-hidden="true" />
@@ -44,6 +44,9 @@
         </span>
       </p>
       <Field label={t('phoneName')} bind:value={adding.name} data-testid="phone-name" />
+      {#if !app.isReader}<label class="check">
+          <input type="checkbox" bind:checked={adding.readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
+        </label>{/if}
       {#if hosts.length > 1}
         <label>
           {t('phoneHost')}
@@ -156,5 +159,16 @@
   }
   .error {
     color: var(--danger);
+  }
+
+  .check {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  .check input {
+    width: auto;
+    height: auto;
   }
 </style>

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The only screen that a phone sees once its key is invalid. */
   import { Lock } from '@lucide/svelte';
+  import { t } from '../../context/messages.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { t } from './messages.ts';
 </script>
 
 <main data-testid="not-let-in">

@@ -29,7 +29,7 @@
     <div>
       <h2 id="phones">{t('phones')}</h2>
       <p>
-        {phones.length === 0 ? t('noPhonesText') : t('phonesText')}
+        {app.isReader ? t('phonesOfReader') : phones.length === 0 ? t('noPhonesText') : t('phonesText')}
       </p>
     </div>
     <Button data-testid="use-phone" onclick={() => (isAdding = true)}>
@@ -48,6 +48,14 @@
             {:else if phone.seenAt === null}{t('phoneNotScanned')}
             {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={phone.seenAt} />{/if}
           </span>
+          {#if !app.isReader}<label>
+              <input
+                type="checkbox"
+                bind:checked={() => phone.readOnly, (readOnly) => void list.setReadOnly(phone, readOnly)}
+                aria-label={t('phoneReadOnlyOf', { name: visible(phone.name) })}
+                data-testid="set-phone-read-only"
+              />{t('phoneReadOnly')}
+            </label>{/if}
           <Button
             variant="ghost"
             busy={list.busy === phone.phoneId}
@@ -111,5 +119,12 @@
   }
   .seen {
     flex: 1;
+  }
+
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--size-s);
   }
 </style>

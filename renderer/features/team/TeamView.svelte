@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import AccessSection from '../access/AccessSection.svelte';
   import { Departure } from './departure.svelte.ts';
   import { Invitations } from './invitation.svelte.ts';
   import { notify } from '../../ui/notices.ts';
@@ -25,21 +26,22 @@
   const members = $derived(app.members.filter((member) => !isFormer(member)));
   const former = $derived(app.members.filter(isFormer));
   const isOut = $derived(app.status?.membership?.status === 'removed');
+  const canAdmit = $derived(app.isAdmin && !isOut);
   const alone = $derived(members.length === 1);
   const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
 
   /** Used for the count of open invitations. */
   const invitations = new Invitations({ client: app.client, onWithdrawn: () => undefined });
-  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
-  onDestroy(app.onReconnect(() => void invitations.refresh()));
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && canAdmit && invitations.refresh())));
+  onDestroy(app.onReconnect(() => void (canAdmit && invitations.refresh())));
   /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
-  $effect(() => void (app.overlays.open === null && untrack(() => void invitations.refresh())));
+  $effect(() => void (app.overlays.open === null && canAdmit && untrack(() => void invitations.refresh())));
   const open = $derived(invitations.all?.filter(({ used }) => used === null).length ?? 0);
 
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;
-    if (event.key === 'i' && !isOut) app.overlays.show('invite');
-    else if (event.key === 'a' && !isOut) app.overlays.show('invitations');
+    if (event.key === 'i' && canAdmit) app.overlays.show('invite');
+    else if (event.key === 'a' && canAdmit) app.overlays.show('invitations');
     else if (event.key === 'd') app.overlays.show('doctor');
     else return;
     event.preventDefault();
@@ -80,21 +82,23 @@
         <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
           <LogOut aria-hidden="true" />{t('leaveButton')}
         </Button>
-        <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
-          <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
-              tone="info"
-              data-testid="invitations-open"
-            >
-              {t('openInvitations', { count: open })}
-            </Badge>{/if}
-        </Button>
-        <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
-          <UserPlus aria-hidden="true" />{t('invite')}
-        </Button>
+        {#if canAdmit}
+          <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
+            <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
+                tone="info"
+                data-testid="invitations-open"
+              >
+                {t('openInvitations', { count: open })}
+              </Badge>{/if}
+          </Button>
+          <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
+            <UserPlus aria-hidden="true" />{t('invite')}
+          </Button>
+        {/if}
       {/if}
     </div>
   </header>
-  {#if !isOut}<LetInPanel />{/if}
+  {#if canAdmit}<LetInPanel />{/if}
   <LevelNotices />
   {#if app.members.length === 0}
     <Unanswered
@@ -108,7 +112,7 @@
     {#each members as member (member.memberId)}<MemberRow
         {member}
         isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
-        onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })}
+        onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
       />{/each}
   </ul>
   {#if members.length > 0}
@@ -125,7 +129,7 @@
       </EmptyState>
     </div>
   {/if}
-  {#if !isOut}<PhoneSection />{/if}
+  {#if !isOut}<AccessSection /><PhoneSection />{/if}
 </div>
 <DepartureDialog {departure} team={app.status?.team?.name ?? t('theTeam')} />
 

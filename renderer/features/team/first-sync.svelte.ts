@@ -1,7 +1,6 @@
 /** Progress of the first sync after joining. */
 import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
-import { t } from './messages.ts';
 
 /** No estimate is shown until this much time has passed and this share has arrived. */
 const ESTIMATE_AFTER_MS = 5_000;
@@ -61,16 +60,6 @@ export class FirstSync {
       return null;
     return Math.ceil((tookMs * this.remaining) / this.done / MINUTE_MS);
   }
-}
-
-/** "1,240 notes and records are here. The rest comes from 2 devices, in about 3 minutes." */
-export function firstSyncText({
-  here,
-  sources,
-  minutesLeft,
-}: Pick<FirstSync, 'here' | 'sources' | 'minutesLeft'>): string {
-  const progress = { sources, received: here, minutes: minutesLeft ?? 0 };
-  return `${t('syncReceived', { count: here })} ${t(minutesLeft === null ? 'syncSources' : 'syncSourcesWithEstimate', progress)}`;
 }
 
 export const [getFirstSync, setFirstSync] = createContext<FirstSync>();

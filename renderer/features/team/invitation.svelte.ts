@@ -1,6 +1,6 @@
 /** Creates invitations, and lists those issued by this device. */
-import type { InviteInfo, NewInvite } from '../../../main/contract/index.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import type { Access, InviteInfo, NewInvite } from '../../../main/contract/index.ts';
+import { isCode, messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 const INVITE_EXPIRES_IN_S = 24 * 3_600;
@@ -12,18 +12,38 @@ export class Invitation {
   used = $state.raw<InviteInfo['used']>(null);
   error = $state<string | null>(null);
   copied = $state(false);
+  /** The running creation and withdrawal. */
+  #pending: Promise<void> = Promise.resolve();
 
   constructor(client: Client) {
     this.#client = client;
   }
 
-  async create(): Promise<void> {
+  /** Withdraws the link if it is unused, and creates one with this access. `null` creates none. */
+  replace(access: Access | null): Promise<void> {
+    return (this.#pending = this.#pending.then(async () => {
+      const { made, used } = this;
+      [this.made, this.used, this.error] = [null, null, null];
+      try {
+        if (made !== null && used === null) await this.#client.withdrawInvite({ inviteId: made.inviteId });
+      } catch (error) {
+        // An invitation that was used or has expired is gone already.
+        if (!isCode(error, 'NOT_FOUND')) return void (this.error = messageOf(error));
+      }
+      if (access !== null) await this.create(access);
+    }));
+  }
+
+  async create(access?: Access): Promise<void> {
     this.error = null;
     this.copied = false;
     this.used = null;
     this.made = null;
     try {
-      this.made = await this.#client.invite({ expiresInS: INVITE_EXPIRES_IN_S });
+      this.made = await this.#client.invite({
+        expiresInS: INVITE_EXPIRES_IN_S,
+        ...(access !== undefined && { access }),
+      });
     } catch (error) {
       this.error = messageOf(error);
     }

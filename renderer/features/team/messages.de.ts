@@ -157,10 +157,6 @@ export default {
       [one] 1 Änderung wartet
      *[other] { $count } Änderungen warten
     }`,
-    newerRelease: `{ $count ->
-      [one] 1 von { $total } Geräten hat ein neueres Ringleaf
-     *[other] { $count } von { $total } Geräten haben ein neueres Ringleaf
-    }`,
     needsUpdate: 'Braucht ein Update',
     updateAwaited: `{ $count ->
       [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
@@ -205,6 +201,17 @@ export default {
     inviteTitle: 'In { $team } einladen',
     inviteText:
       'Senden Sie diesen Link an eine Person im selben Netzwerk, in einer Nachricht, die nur sie lesen kann. Wer ihn hat, kann beitreten.',
+    inviteReplaced: 'Wenn Sie ändern, was das Gerät darf, wird der Link ersetzt.',
+    joinsWith: `{ $access ->
+      [reader] Sie werden alles lesen, aber nichts ändern können.
+      [editor] Sie werden lesen und schreiben können.
+     *[admin] Sie werden Administrator sein.
+    }`,
+    invitationGrants: `{ $access ->
+      [reader] Für einen Leser
+      [editor] Für einen Bearbeiter
+     *[admin] Für einen Administrator
+    }`,
     inviteLink: 'Einladungslink',
     inviteQrCode: 'QR-Code des Einladungslinks',
     inviteByPicture:
@@ -243,6 +250,10 @@ export default {
     phoneTitle: 'Handy verwenden',
     phoneText:
       'Sein Browser öffnet Ihre Notizen und Listen. Es kann im Namen dieses Geräts lesen, schreiben, zusammenführen und Fotos hinzufügen. Team und Einstellungen kann es nicht ändern.',
+    phoneTextReadOnly: 'Sein Browser öffnet Ihre Notizen und Listen. Es kann sie lesen und nichts ändern.',
+    phoneReadOnly: 'Darf nur lesen',
+    phoneReadOnlyOf: 'Darf nur lesen: { $name }',
+    phonesOfReader: 'Ein Handy in diesem Netz kann in seinem Browser lesen, über dieses Gerät, solange es an ist.',
     phoneWarning:
       '<strong>Nur in einem Netzwerk, dem Sie vertrauen.</strong> Zwischen Handy und Computer ist nichts verschlüsselt: Andere im selben WLAN könnten mitlesen und seinen Schlüssel verwenden.',
     phoneName: 'Name des Handys',
@@ -257,8 +268,5 @@ export default {
     phoneAddress: 'Adresse für das Handy',
     phoneCodeExpiry: 'Der Code gilt für ein Handy und läuft <time/> ab.',
     phoneAdded: '<strong>{ $name }</strong> ist verbunden. Unter „Team“ können Sie ihm den Schlüssel wieder entziehen.',
-    phoneLocked: 'Dieses Handy hat keinen Zugang',
-    phoneLockedText:
-      'Sein Schlüssel wurde entzogen, sein Code ist verbraucht oder zu alt, oder es war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verwenden“, und scannen Sie den neuen Code.',
   },
 } satisfies Translation<typeof t>;

@@ -154,10 +154,6 @@ export const t = translator('team', {
     [one] 1 change waits for it
    *[other] { $count } changes wait for it
   }`,
-  newerRelease: `{ $count ->
-    [one] 1 of { $total } devices runs a newer Ringleaf
-   *[other] { $count } of { $total } devices run a newer Ringleaf
-  }`,
   needsUpdate: 'Needs an update',
   updateAwaited: `{ $count ->
     [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.
@@ -202,6 +198,17 @@ export const t = translator('team', {
   inviteTitle: 'Invite to { $team }',
   inviteText:
     'Send this link to one teammate on the same network, in a message that only they can read. Whoever has it can join.',
+  inviteReplaced: 'Changing what the device may do replaces the link.',
+  joinsWith: `{ $access ->
+    [reader] You will be able to read everything, but not change it.
+    [editor] You will be able to read and write.
+   *[admin] You will be an administrator.
+  }`,
+  invitationGrants: `{ $access ->
+    [reader] For a reader
+    [editor] For an editor
+   *[admin] For an administrator
+  }`,
   inviteLink: 'Invitation link',
   inviteQrCode: 'QR code of the invitation link',
   inviteByPicture:
@@ -240,6 +247,10 @@ export const t = translator('team', {
   phoneTitle: 'Use a phone',
   phoneText:
     'Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device. It cannot change the team or any settings.',
+  phoneTextReadOnly: 'Its browser opens your notes and lists. It can read them, and change nothing.',
+  phoneReadOnly: 'May only read',
+  phoneReadOnlyOf: 'May only read: { $name }',
+  phonesOfReader: 'A phone in this network can read in its browser, through this device while it is on.',
   phoneWarning:
     '<strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the same Wi-Fi could read along, and use its key.',
   phoneName: 'Name of the phone',
@@ -254,7 +265,4 @@ export const t = translator('team', {
   phoneAddress: 'Address for the phone',
   phoneCodeExpiry: 'It lets one phone in, and stops working <time/>.',
   phoneAdded: '<strong>{ $name }</strong> is in. Its key is listed under Team, where you can take it back.',
-  phoneLocked: 'This phone is not let in',
-  phoneLockedText:
-    'Its key was taken back, its code was used or is too old, or it has not been here for 30 days. On the computer, choose Team, then Use a phone, and scan the new code.',
 });

@@ -1,5 +1,5 @@
 /** The admitting side of pairing: whether it is open, and which device is asking. All screens share this state. */
-import type { DoorInfo } from '../../../main/contract/index.ts';
+import type { Access, DoorInfo } from '../../../main/contract/index.ts';
 import { writerAt, writerShort } from '../../client/writer.ts';
 import { isCode, messageOf, type Client } from '../../client/client.ts';
 import { createContext } from 'svelte';
@@ -37,10 +37,16 @@ export class PairingHost {
   }
 
   /** Returns the short name of the admitted user, or `null` if nobody was admitted. */
-  async answer(isWelcome: boolean): Promise<string | null> {
+  async answer(isWelcome: boolean, access?: Access): Promise<string | null> {
     const { asking } = this.info;
     if (asking === null) return null;
-    await this.#do(() => this.#client.answerDoor({ member: asking.memberId, isWelcome }));
+    await this.#do(() =>
+      this.#client.answerDoor({
+        member: asking.memberId,
+        isWelcome,
+        ...(isWelcome && access !== undefined && { access }),
+      }),
+    );
     return isWelcome && this.error === null ? writerShort(writerAt(asking)) : null;
   }
 

@@ -2,14 +2,14 @@
 import type { Api, NewPhone, PhoneInfo, Phones } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
 
-export type PhonePorts = Pick<Api, 'phones' | 'addPhone' | 'removePhone'>;
+export type PhonePorts = Pick<Api, 'phones' | 'addPhone' | 'changePhone' | 'removePhone'>;
 
 export class PhoneList {
   readonly #api: PhonePorts;
   /** `null` until the first response. */
   all = $state.raw<Phones | null>(null);
   error = $state<string | null>(null);
-  /** The id of the phone being revoked. */
+  /** The id of the phone being changed or revoked. */
   busy = $state<string | null>(null);
 
   constructor(api: PhonePorts) {
@@ -25,12 +25,20 @@ export class PhoneList {
     }
   }
 
+  revoke({ phoneId }: PhoneInfo): Promise<void> {
+    return this.#change(phoneId, () => this.#api.removePhone({ phoneId }));
+  }
+
+  setReadOnly({ phoneId }: PhoneInfo, readOnly: boolean): Promise<void> {
+    return this.#change(phoneId, () => this.#api.changePhone({ phoneId, readOnly }));
+  }
+
   /** Reloads the list on failure, because the phone's key may have expired. */
-  async revoke({ phoneId }: PhoneInfo): Promise<void> {
+  async #change(phoneId: string, call: () => Promise<Phones>): Promise<void> {
     if (this.busy !== null) return;
     this.busy = phoneId;
     try {
-      this.all = await this.#api.removePhone({ phoneId });
+      this.all = await call();
       this.error = null;
     } catch (error) {
       await this.refresh();
@@ -46,6 +54,7 @@ export class PhoneAdding {
   name = $state('');
   /** The address that the phone will connect to. An empty string selects the most likely one. */
   host = $state('');
+  readOnly = $state(false);
   made = $state.raw<NewPhone | null>(null);
   busy = $state(false);
   error = $state<string | null>(null);
@@ -61,7 +70,11 @@ export class PhoneAdding {
     this.busy = true;
     this.error = null;
     try {
-      this.made = await this.#api.addPhone({ name, ...(this.host !== '' && { host: this.host }) });
+      this.made = await this.#api.addPhone({
+        name,
+        ...(this.host !== '' && { host: this.host }),
+        ...(this.readOnly && { readOnly: true }),
+      });
     } catch (error) {
       this.error = messageOf(error);
     } finally {

@@ -1,6 +1,6 @@
 /** Detects members that run a newer release. The app only shows a notice and never updates itself. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
-import { t } from './messages.ts';
+import { t } from '../../context/messages.ts';
 
 interface NewerRelease {
   readonly release: string;

@@ -6,6 +6,7 @@ import { untrack } from 'svelte';
 import type { Api, TypingWindow, Unsaved } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import type { Unsubscribe } from '../../client/client.ts';
+import { accessOf } from '../../context/access.ts';
 import type { App } from '../../context/app.svelte.ts';
 
 /** The key under which a table subscribes to its whole folder. */
@@ -70,6 +71,11 @@ export class TypingChannel {
     return this.#others;
   }
 
+  /** A reader publishes nothing. */
+  get isReader(): boolean {
+    return accessOf(this.#ports.status) === 'reader';
+  }
+
   get memberId(): string {
     return this.#ports.status?.memberId ?? '';
   }
@@ -87,6 +93,7 @@ export class TypingChannel {
 
   /** `null` withdraws this window from the key. Failures are ignored: the others then see the text once it is saved. */
   publish(key: string, unsaved: Unsaved | null): void {
+    if (this.isReader) return;
     this.#publishedAtMs = performance.now();
     this.#ports.client.sayTyping({ bucket: this.#view.bucket(), key, window: this.window, unsaved }).then(
       (windows) => {

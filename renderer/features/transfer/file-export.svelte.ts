@@ -2,7 +2,7 @@
  * Exports a bucket or the whole team to a file. Each part becomes a blob at once, which the browser can move to disk,
  * so the page holds only the latest part in memory.
  */
-import type { Api, ExportPart } from '../../../main/contract/index.ts';
+import type { Api, ExportPart, Params } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/save-file.ts';
 import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
@@ -50,11 +50,21 @@ export class FileExport {
    * @param bucket `null` exports all buckets. A spreadsheet needs a single bucket.
    * @param keys `null` exports all keys.
    */
-  async run(
-    bucket: string | null,
-    format: ExportFormat = 'jsonl',
-    keys: readonly string[] | null = null,
-  ): Promise<void> {
+  run(bucket: string | null, format: ExportFormat = 'jsonl', keys: readonly string[] | null = null): Promise<void> {
+    return this.#run(exportName(bucket, this.#ports.now(), format), format, {
+      ...(bucket !== null && { bucket }),
+      ...(format !== 'jsonl' && { format }),
+      ...((format === 'jsonl' || format === 'zip') && { reachable: true }),
+      ...(keys !== null && { keys }),
+    });
+  }
+
+  /** Exports the changes that this device kept after its demotion. */
+  runKept(): Promise<void> {
+    return this.#run(exportName('kept-changes', this.#ports.now(), 'jsonl'), 'jsonl', { kept: true });
+  }
+
+  async #run(name: string, format: ExportFormat, params: Params<'startExport'>): Promise<void> {
     if (this.isRunning) return;
     [this.stage, this.keys, this.bytes, this.path, this.trouble, this.missed, this.#isStopping, this.#file] = [
       'exporting',
@@ -67,14 +77,9 @@ export class FileExport {
       null,
     ];
     this.total = 0;
-    this.name = exportName(bucket, this.#ports.now(), format);
+    this.name = name;
     try {
-      const { transferId } = await this.#ports.api.startExport({
-        ...(bucket !== null && { bucket }),
-        ...(format !== 'jsonl' && { format }),
-        ...((format === 'jsonl' || format === 'zip') && { reachable: true }),
-        ...(keys !== null && { keys }),
-      });
+      const { transferId } = await this.#ports.api.startExport(params);
       this.#file = await this.#fetch(transferId, TYPES[format]);
       if (this.#file === null) this.stage = 'stopped';
     } catch (error) {

@@ -2,6 +2,7 @@
   /** Offers a checklist, a record or the source for an empty JSON value. */
   import { Shapes } from '@lucide/svelte';
   import { onMount } from 'svelte';
+  import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import { templateOf } from '../../forms/templates.ts';
@@ -13,26 +14,30 @@
     form: Form;
   }
   let { form }: Props = $props();
+
+  const app = getApp();
   const typedAhead = getTypedAhead();
   onMount(() => typedAhead.end());
   const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => templateOf(kind).text);
 </script>
 
-<EmptyState title={t('blankTitle')} text={t('blankText')}>
+<EmptyState title={t('blankTitle')} {...!app.isReader && { text: t('blankText') }}>
   {#snippet icon()}<Shapes />{/snippet}
   {#snippet action()}
     <div class="choices">
-      <Button
-        variant="primary"
-        disabled={form.entry.readOnly}
-        data-testid="begin-checklist"
-        onclick={() => begin('checklist')}
-      >
-        {t('checklist')}
-      </Button>
-      <Button disabled={form.entry.readOnly} data-testid="begin-record" onclick={() => begin('record')}>
-        {t('record')}
-      </Button>
+      {#if !app.isReader}
+        <Button
+          variant="primary"
+          disabled={form.entry.readOnly}
+          data-testid="begin-checklist"
+          onclick={() => begin('checklist')}
+        >
+          {t('checklist')}
+        </Button>
+        <Button disabled={form.entry.readOnly} data-testid="begin-record" onclick={() => begin('record')}>
+          {t('record')}
+        </Button>
+      {/if}
       <Button onclick={() => form.show('source')}>{t('source')}</Button>
     </div>
   {/snippet}

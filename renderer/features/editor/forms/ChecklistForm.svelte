@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Eye, EyeOff, Plus, Sparkle } from '@lucide/svelte';
   import { onMount, tick } from 'svelte';
+  import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { appendItems, moveItem, removeDone, setItemDone, type ChecklistItem } from '../../forms/checklist.ts';
   import { paste, type Move } from '../../forms/checklist-moves.ts';
@@ -21,6 +22,8 @@
     fields: readonly RecordField[];
   }
   let { form, items, fields }: Props = $props();
+
+  const app = getApp();
 
   const typedAhead = getTypedAhead();
 
@@ -180,9 +183,11 @@
             'hideDone',
           )}{/if}
       </Button>
-      <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}>
-        <Sparkle aria-hidden="true" />{t('clearDone')}
-      </Button>
+      {#if !app.isReader}
+        <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}>
+          <Sparkle aria-hidden="true" />{t('clearDone')}
+        </Button>
+      {/if}
     {/if}
   </header>
   <ul bind:this={list}>

@@ -95,28 +95,30 @@
     <FieldValue {form} {field} {isRemoved} place={valuePlace} whyId={`${id}-why`} />
     {#if why !== undefined}<p id={`${id}-why`} role="alert">{why}</p>{/if}
   </div>
-  <select
-    bind:value={() => field.shown, turnInto}
-    disabled={form.entry.readOnly}
-    aria-label={t('fieldKind', { name: visible(field.name) })}
-    data-testid="field-kind"
-  >
-    {#each KINDS as { name: kind, label } (kind)}
-      <option value={kind} disabled={kind !== field.shown && convert(field, kind, '2000-01-01') === undefined}>
-        {label()}
-      </option>
-    {/each}
-  </select>
-  <button
-    type="button"
-    disabled={readOnly}
-    aria-label={t('removeField', { name: visible(field.name) })}
-    title={t('removeFieldTitle')}
-    data-testid="field-remove"
-    onclick={remove}
-  >
-    <X size={14} aria-hidden="true" />
-  </button>
+  {#if !app.isReader}
+    <select
+      bind:value={() => field.shown, turnInto}
+      disabled={form.entry.readOnly}
+      aria-label={t('fieldKind', { name: visible(field.name) })}
+      data-testid="field-kind"
+    >
+      {#each KINDS as { name: kind, label } (kind)}
+        <option value={kind} disabled={kind !== field.shown && convert(field, kind, '2000-01-01') === undefined}>
+          {label()}
+        </option>
+      {/each}
+    </select>
+    <button
+      type="button"
+      disabled={readOnly}
+      aria-label={t('removeField', { name: visible(field.name) })}
+      title={t('removeFieldTitle')}
+      data-testid="field-remove"
+      onclick={remove}
+    >
+      <X size={14} aria-hidden="true" />
+    </button>
+  {/if}
 </div>
 
 <style>

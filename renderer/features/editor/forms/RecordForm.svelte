@@ -111,7 +111,7 @@
       <span class="theirs">{visibleText(textOf(field))}</span>
     </p>
   {/each}
-  {#if fields.length + columns.length === 0}
+  {#if fields.length + columns.length === 0 && !app.isReader}
     <p class="hint">{t('recordHint')}</p>
   {/if}
   {#if !form.entry.readOnly}

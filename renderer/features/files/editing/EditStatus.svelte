@@ -32,7 +32,7 @@
 
 {#each ['yes', 'maybe'] as const as open (open)}
   {@const writers = app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerAt)}
-  {#if writers.length > 0}
+  {#if writers.length > 0 && !app.isReader}
     <Banner tone="warn" testid="open-elsewhere">
       {#snippet icon()}<Users />{/snippet}
       <strong>
@@ -49,7 +49,9 @@
     <span class="path">{t('keptAt', { path: visible(own.path) })}</span>
     {#snippet actions()}
       {#if app.desktop.isAvailable}<Button onclick={() => launchCopy(own.path, 'show')}>{t('showCopy')}</Button>{/if}
-      <Button onclick={() => void app.client.edit(name).catch(() => undefined)}>{t('retry')}</Button>
+      {#if !app.isReader}
+        <Button onclick={() => void app.client.edit(name).catch(() => undefined)}>{t('retry')}</Button>
+      {/if}
     {/snippet}
   </Banner>
 {:else if own !== undefined}

@@ -1,21 +1,23 @@
 <script lang="ts">
   /** Editing in place for a file that the window shows as text, such as a small CSV. */
   import { ExternalLink } from '@lucide/svelte';
-  import type { KeyName } from '../../../../main/contract/index.ts';
+  import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
   import { messageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
   import EditStatus from './EditStatus.svelte';
+  import OpenVersion from './OpenVersion.svelte';
   import { openWorkingCopy } from './working-copies.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {
     name: KeyName;
+    version: Sibling;
     /** False while the stored version differs from the text on screen, or is in conflict. */
     canOpen: boolean;
   }
-  let { name, canOpen }: Props = $props();
+  let { name, version, canOpen }: Props = $props();
   const app = getApp();
 
   function open(): void {
@@ -26,9 +28,13 @@
 <EditStatus {name} />
 {#if app.desktop.isAvailable}
   <div class="bar">
-    <Button data-testid="open-file" disabled={!canOpen} onclick={open}>
-      <ExternalLink size={16} aria-hidden="true" />{t('openInProgram')}
-    </Button>
+    {#if !app.isReader}
+      <Button data-testid="open-file" disabled={!canOpen} onclick={open}>
+        <ExternalLink size={16} aria-hidden="true" />{t('openInProgram')}
+      </Button>
+    {:else}
+      <OpenVersion {name} {version} />
+    {/if}
   </div>
 {/if}
 

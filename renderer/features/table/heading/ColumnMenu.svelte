@@ -16,6 +16,7 @@
     Trash2,
   } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
+  import { getApp } from '../../../context/app.svelte.ts';
   import { NAME_COLUMN } from '../rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { t } from './messages.ts';
@@ -32,6 +33,8 @@
   }
   let { name, heading, place, open = $bindable(), onSort, onLeave }: Props = $props();
 
+  const app = getApp();
+
   const commands = getColumnCommands();
   const { table } = commands;
 
@@ -41,6 +44,7 @@
     const isField = name !== NAME_COLUMN;
     const isGrouped = table.groupBy === name;
     const left = table.columns[place - 1]?.name ?? NAME_COLUMN;
+    const READING = ['sort-up', 'sort-down', 'group'];
     const all: readonly (readonly (Item | false)[])[] = [
       [
         isField && ['edit', SlidersHorizontal, t('edit'), () => commands.openFor('edit', name)],
@@ -74,7 +78,9 @@
         isField && ['delete', Trash2, t('delete'), () => commands.openFor('delete', name)],
       ],
     ];
-    return all.map((items) => items.filter((item) => item !== false)).filter((items) => items.length > 0);
+    return all
+      .map((items) => items.filter((item) => item !== false).filter(([id]) => !app.isReader || READING.includes(id)))
+      .filter((items) => items.length > 0);
   }
 
   /** The chosen item runs after the menu has closed, so that the menu does not take the focus from a dialog. */

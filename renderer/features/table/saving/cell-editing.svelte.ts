@@ -358,6 +358,11 @@ export class CellEditing {
     });
   }
 
+  /** Gives up the cells that could not be saved. */
+  discard(): void {
+    for (const step of this.unsaved) step.discard();
+  }
+
   /** Reopens a cell with its invalid input. @returns false if the cell is not shown or another cell is being edited. */
   #reopen({ seen, column, typed }: FieldChange): boolean {
     const index = this.#table.shown.findIndex(({ key }) => key === seen.key);

@@ -145,6 +145,12 @@ export class CellStep {
     this.failed = unsaved.length;
   }
 
+  /** Gives up the failed cells. */
+  discard(): void {
+    const pass = { ...newPass(this.#pass.isUndo, false), isStopped: true };
+    void this.#runPass(pass, this.#pass.unsaved);
+  }
+
   /** Stops writing. Cells that are already written stay changed. */
   stop(): void {
     this.#pass.isStopped = true;

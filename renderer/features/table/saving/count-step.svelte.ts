@@ -79,7 +79,7 @@ export class CountStep {
   yieldTo(later: Pick<CellStep, 'changes'>): void {
     if (!later.changes(this.#seen.key, this.#column)) return;
     this.#isOverwritten = true;
-    if (this.failed > 0) this.#dropOpen();
+    if (this.failed > 0) this.discard();
   }
 
   /** Additions and their inverses alternate. */
@@ -114,9 +114,9 @@ export class CountStep {
       });
       [this.failed, this.error] = [0, null];
     } catch (error) {
-      if (this.#isOverwritten) this.#dropOpen();
+      if (this.#isOverwritten) this.discard();
       else if (REFUSALS.some((code) => isCode(error, code))) {
-        this.#dropOpen();
+        this.discard();
         this.#onRefused(messageOf(error));
       } else [this.failed, this.error] = [1, messageOf(error)];
     } finally {
@@ -124,7 +124,8 @@ export class CountStep {
     }
   }
 
-  #dropOpen(): void {
+  /** Gives up the additions that have no answer. */
+  discard(): void {
     for (const { laid } of this.#open) this.#table.settle(laid, undefined);
     [this.#open, this.failed, this.error] = [[], 0, null];
   }

@@ -39,6 +39,7 @@ export default {
      *[other] { $count } zuletzt nicht gespeicherte Änderungen sind jetzt gespeichert.
     }`,
     inputNotRestored: '„{ $typed }“ wurde zuletzt für { $column } in { $record } eingegeben und ist nicht gespeichert.',
+    mayOnlyRead: 'Dieses Gerät darf jetzt nur noch lesen.',
     unsavedInFolder: `{ $count ->
       [one] Noch nicht gespeichert in { $folder }: 1 Änderung. { $reason }
      *[other] Noch nicht gespeichert in { $folder }: { $count } Änderungen. { $reason }

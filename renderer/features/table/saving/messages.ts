@@ -34,6 +34,7 @@ export const t = translator('tableSaving', {
    *[other] { $count } changes that were not saved last time are now.
   }`,
   inputNotRestored: '“{ $typed }” was typed last time for { $column } of { $record }, and is not saved.',
+  mayOnlyRead: 'This device may now only read.',
   unsavedInFolder: `{ $count ->
     [one] Not saved yet in { $folder }: 1 change. { $reason }
    *[other] Not saved yet in { $folder }: { $count } changes. { $reason }

@@ -73,7 +73,8 @@ export class TableSession {
       if (notice !== null) onLateResult(notice, step === undefined ? null : () => void editing.undoStep(step));
     };
     const editing = (this.editing = new CellEditing(table, this.selection, {
-      patch: (params) => this.saving.patch(params),
+      // A demoted device keeps its unsaved cells as failed ones.
+      patch: (params) => (app.isReader ? Promise.reject(new Error(t('mayOnlyRead'))) : this.saving.patch(params)),
       hold: (text) => app.moves.hold(text),
       onNotice: this.#report,
     }));
@@ -89,6 +90,14 @@ export class TableSession {
     const unsubscribe = app.onReconnect(() => editing.retry());
 
     $effect(() => app.unsavedTyping.add({ isUnsaved: () => !editing.isSettled, save: () => void editing.commit() }));
+
+    let wasReader = app.isReader;
+    $effect(() => {
+      if (app.isReader === wasReader) return;
+      wasReader = app.isReader;
+      if (!app.isReader) untrack(() => editing.retry());
+      else untrack(() => (editing.isTyping ? editing.commit() : editing.cancel()));
+    });
 
     const isLoaded = $derived(!table.loading && table.error === null);
     let isRestored = false;

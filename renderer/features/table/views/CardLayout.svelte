@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Loads the board or the calendar, or offers to add the column that it needs. */
+  import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Lazy from '../../../ui/Lazy.svelte';
@@ -17,6 +18,8 @@
   }
   let { views, ...shared }: Props = $props();
 
+  const app = getApp();
+
   const board = () => import('./cards/Board.svelte');
   const calendar = () => import('./cards/Calendar.svelte');
   const column = $derived(views.byColumn);
@@ -25,12 +28,17 @@
 
 {#if column === undefined}
   {@const Icon = LAYOUT_ICONS[views.layout]}
-  <EmptyState title={t(isBoard ? 'noChoiceColumn' : 'noDateColumn')} text={t(isBoard ? 'noChoiceText' : 'noDateText')}>
+  <EmptyState
+    title={t(isBoard ? 'noChoiceColumn' : 'noDateColumn')}
+    {...!app.isReader && { text: t(isBoard ? 'noChoiceText' : 'noDateText') }}
+  >
     {#snippet icon()}<Icon />{/snippet}
     {#snippet action()}
-      <Button variant="primary" data-testid="add-layout-column" onclick={() => void views.addLayoutColumn()}>
-        {t(isBoard ? 'addChoiceColumn' : 'addDateColumn')}
-      </Button>
+      {#if !app.isReader}
+        <Button variant="primary" data-testid="add-layout-column" onclick={() => void views.addLayoutColumn()}>
+          {t(isBoard ? 'addChoiceColumn' : 'addDateColumn')}
+        </Button>
+      {/if}
       <Button variant="ghost" onclick={() => views.setLayout('table')}>{t('showAs', { layout: 'table' })}</Button>
     {/snippet}
   </EmptyState>

@@ -3,6 +3,7 @@
   import { Copy, Ellipsis, PencilLine, Plus, Trash2 } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/Banner.svelte';
   import Button from '../../../ui/Button.svelte';
   import FilterChips from '../FilterChips.svelte';
@@ -16,6 +17,8 @@
     views: TableViews;
   }
   let { table, views }: Props = $props();
+
+  const app = getApp();
 
   const hasTabs = $derived(views.all.length > 0);
   let tabs = $state<HTMLElement>();
@@ -37,15 +40,15 @@
     <div class="save" data-testid="view-changed">
       {#if views.open !== undefined}<span class="changed" role="status">{t('changed')}</span>{/if}
       <Button variant="ghost" data-testid="view-reset" onclick={() => settle(() => views.reset())}>{t('reset')}</Button>
-      {#if views.open === undefined}
-        <Button variant="ghost" data-testid="view-save-as" onclick={() => (views.naming = 'new')}>
-          {t('saveAsView')}
-        </Button>
-      {:else}
-        <Button data-testid="view-save" title={t('saveView')} onclick={() => settle(() => views.save())}>
-          {t('save')}
-        </Button>
-      {/if}
+      {#if !app.isReader}{#if views.open === undefined}
+          <Button variant="ghost" data-testid="view-save-as" onclick={() => (views.naming = 'new')}>
+            {t('saveAsView')}
+          </Button>
+        {:else}
+          <Button data-testid="view-save" title={t('saveView')} onclick={() => settle(() => views.save())}>
+            {t('save')}
+          </Button>
+        {/if}{/if}
     </div>
   {/if}
 {/snippet}
@@ -75,41 +78,53 @@
           </button>
         {/each}
       </nav>
-      <DropdownMenu.Root>
-        <DropdownMenu.Trigger
-          class="menu-trigger"
-          aria-label={t('viewMenu')}
-          title={t('viewMenu')}
-          data-testid="view-menu"
-        >
-          <Ellipsis size={16} aria-hidden="true" />
-        </DropdownMenu.Trigger>
-        <DropdownMenu.Portal disabled>
-          <DropdownMenu.Content class="menu" align="start" sideOffset={4} collisionPadding={12} strategy="fixed">
-            <DropdownMenu.Item class="menu-item" data-testid="view-new" onSelect={() => (views.naming = 'new')}>
-              <Plus size={16} aria-hidden="true" />{t('saveAsView')}
-            </DropdownMenu.Item>
-            {#if views.open !== undefined}
-              <DropdownMenu.Item class="menu-item" data-testid="view-rename" onSelect={() => (views.naming = 'rename')}>
-                <PencilLine size={16} aria-hidden="true" />{t('renameView')}
+      {#if !app.isReader}
+        <DropdownMenu.Root>
+          <DropdownMenu.Trigger
+            class="menu-trigger"
+            aria-label={t('viewMenu')}
+            title={t('viewMenu')}
+            data-testid="view-menu"
+          >
+            <Ellipsis size={16} aria-hidden="true" />
+          </DropdownMenu.Trigger>
+          <DropdownMenu.Portal disabled>
+            <DropdownMenu.Content class="menu" align="start" sideOffset={4} collisionPadding={12} strategy="fixed">
+              <DropdownMenu.Item class="menu-item" data-testid="view-new" onSelect={() => (views.naming = 'new')}>
+                <Plus size={16} aria-hidden="true" />{t('saveAsView')}
               </DropdownMenu.Item>
-              <DropdownMenu.Item class="menu-item" data-testid="view-duplicate" onSelect={() => void views.duplicate()}>
-                <Copy size={16} aria-hidden="true" />{t('duplicateView')}
-              </DropdownMenu.Item>
-              <DropdownMenu.Item class="menu-item" data-testid="view-delete" onSelect={() => void views.remove()}>
-                <Trash2 size={16} aria-hidden="true" />{t('deleteView')}
-              </DropdownMenu.Item>
-            {/if}
-          </DropdownMenu.Content>
-        </DropdownMenu.Portal>
-      </DropdownMenu.Root>
+              {#if views.open !== undefined}
+                <DropdownMenu.Item
+                  class="menu-item"
+                  data-testid="view-rename"
+                  onSelect={() => (views.naming = 'rename')}
+                >
+                  <PencilLine size={16} aria-hidden="true" />{t('renameView')}
+                </DropdownMenu.Item>
+                <DropdownMenu.Item
+                  class="menu-item"
+                  data-testid="view-duplicate"
+                  onSelect={() => void views.duplicate()}
+                >
+                  <Copy size={16} aria-hidden="true" />{t('duplicateView')}
+                </DropdownMenu.Item>
+                <DropdownMenu.Item class="menu-item" data-testid="view-delete" onSelect={() => void views.remove()}>
+                  <Trash2 size={16} aria-hidden="true" />{t('deleteView')}
+                </DropdownMenu.Item>
+              {/if}
+            </DropdownMenu.Content>
+          </DropdownMenu.Portal>
+        </DropdownMenu.Root>
+      {/if}
     </div>
     {@render saveButtons()}
   </div>
 {/if}
 {#if table.columnFilters.size > 0 || (views.isChanged && !hasTabs)}
   <div class="bar">
-    {#if table.columnFilters.size > 0}<FilterChips {table} />{:else}<span class="unsaved">{t('unsaved')}</span>{/if}
+    {#if table.columnFilters.size > 0}<FilterChips {table} />{:else}<span class="unsaved">
+        {t(app.isReader ? 'changed' : 'unsaved')}
+      </span>{/if}
     {#if !hasTabs}{@render saveButtons()}{/if}
   </div>
 {/if}
@@ -119,7 +134,9 @@
       count: views.suspended.length,
       columns: views.suspended.map(({ field }) => visible(table.schema.column(field)?.label ?? field)).join(', '),
     })}
-    {#snippet actions()}<Button onclick={() => void views.dropSuspended()}>{t('removeFromView')}</Button>{/snippet}
+    {#snippet actions()}{#if !app.isReader}
+        <Button onclick={() => void views.dropSuspended()}>{t('removeFromView')}</Button>
+      {/if}{/snippet}
   </Banner>
 {/if}
 

@@ -3,6 +3,7 @@
   import { SlidersHorizontal } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import { NAME_COLUMN } from '../rows.ts';
@@ -16,6 +17,8 @@
     views: TableViews;
   }
   let { table, views }: Props = $props();
+
+  const app = getApp();
 
   const uid = $props.id();
   const columns = $derived(
@@ -93,7 +96,9 @@
           {/each}
         </fieldset>
       {/if}
-      <Button data-testid="view-options-save" onclick={saveAs}>{t('saveAsView')}</Button>
+      {#if !app.isReader}
+        <Button data-testid="view-options-save" onclick={saveAs}>{t('saveAsView')}</Button>
+      {/if}
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>

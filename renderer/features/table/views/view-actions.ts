@@ -13,6 +13,7 @@ export function viewActions(views: TableViews): readonly Action[] {
     can,
     run: () => void run(),
   });
+  const writing = (...args: Parameters<typeof action>): Action => ({ ...action(...args), needs: 'editor' });
   const isOpen = (): boolean => views.open !== undefined;
   const showAction = (id: string | null, name: string): Action =>
     action(
@@ -32,13 +33,13 @@ export function viewActions(views: TableViews): readonly Action[] {
         () => views.setLayout(layout),
       ),
     ),
-    action(
+    writing(
       'new',
       t('saveAsView'),
       () => true,
       () => (views.naming = 'new'),
     ),
-    action(
+    writing(
       'save',
       t('saveView'),
       () => isOpen() && views.isChanged,
@@ -50,9 +51,9 @@ export function viewActions(views: TableViews): readonly Action[] {
       () => views.isChanged,
       () => views.reset(),
     ),
-    action('rename', t('renameView'), isOpen, () => (views.naming = 'rename')),
-    action('duplicate', t('duplicateView'), isOpen, () => views.duplicate()),
-    action('delete', t('deleteView'), isOpen, () => views.remove()),
+    writing('rename', t('renameView'), isOpen, () => (views.naming = 'rename')),
+    writing('duplicate', t('duplicateView'), isOpen, () => views.duplicate()),
+    writing('delete', t('deleteView'), isOpen, () => views.remove()),
     action(
       'options',
       t('optionsCommand'),

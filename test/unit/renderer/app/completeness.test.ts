@@ -196,6 +196,24 @@ test("FM-8 every shortcut's command exists in the palette", () => {
   }
 });
 
+test('AX-71 the palette offers only the commands that the access allows', () => {
+  const idsOf = (own: string): readonly string[] => {
+    const status = { teamAccess: { own } } as unknown as CommandApp['status'];
+    return commandsOf(appAt({ screen: 'keys', bucket: 'notes' }, { status }).app, pairingHost).map(({ id }) => id);
+  };
+  const lost = (from: string, to: string): readonly string[] => idsOf(from).filter((id) => !idsOf(to).includes(id));
+  assert.deepEqual(lost('admin', 'editor'), ['invite', 'let-in', 'invitations']);
+  assert.deepEqual(lost('editor', 'reader'), [
+    'conflicts',
+    'new-key',
+    ...TEMPLATES.map(({ kind }) => `new-${kind}`),
+    'new-folder',
+    'go-back',
+    'import',
+    'restore-backup',
+  ]);
+});
+
 test('FM-8 a view offers its actions while it is open', () => {
   const actions = new Actions();
   let can = true;

@@ -5,6 +5,7 @@
   import { withField, type ParsedInput } from '../../../../../main/shared/fields/record.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { messageOf } from '../../../../client/client.ts';
+  import { getApp } from '../../../../context/app.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import { notify } from '../../../../ui/notices.ts';
   import { undoCommandOf } from '../../../../ui/undo-command.ts';
@@ -25,6 +26,8 @@
     parse: (typed: string) => ParsedInput;
   }
   let { form, record, spec, text, fits, place, whyId, parse }: Props = $props();
+
+  const app = getApp();
 
   const id = $props.id();
   const name = $derived(visible(spec.label));
@@ -84,14 +87,16 @@
 
 <div class="count">
   <div class="stepper">
-    <Button
-      disabled={isBlocked}
-      aria-label={t('takeOne', { name })}
-      data-testid="count-take"
-      onclick={() => void move('-1')}
-    >
-      <Minus aria-hidden="true" />
-    </Button>
+    {#if !app.isReader}
+      <Button
+        disabled={isBlocked}
+        aria-label={t('takeOne', { name })}
+        data-testid="count-take"
+        onclick={() => void move('-1')}
+      >
+        <Minus aria-hidden="true" />
+      </Button>
+    {/if}
     <input
       type="text"
       inputmode="decimal"
@@ -107,34 +112,38 @@
       onblur={takeStock}
       {onkeydown}
     />
-    <Button
-      disabled={isBlocked}
-      aria-label={t('addOne', { name })}
-      data-testid="count-add"
-      onclick={() => void move('1')}
-    >
-      <Plus aria-hidden="true" />
-    </Button>
+    {#if !app.isReader}
+      <Button
+        disabled={isBlocked}
+        aria-label={t('addOne', { name })}
+        data-testid="count-add"
+        onclick={() => void move('1')}
+      >
+        <Plus aria-hidden="true" />
+      </Button>
+    {/if}
   </div>
   <!-- As a form, it keeps the input's own undo. Enter does not submit, because it would have to guess the sign. -->
-  <form onsubmit={(event) => event.preventDefault()}>
-    <input
-      bind:this={amountInput}
-      bind:value={amount}
-      type="text"
-      inputmode="decimal"
-      placeholder={t('amount')}
-      disabled={isBlocked}
-      aria-label={t('amountFor', { name })}
-      aria-invalid={isAmountInvalid}
-      autocomplete="off"
-      data-testid="count-amount"
-      oninput={() => (isAmountInvalid = false)}
-      onblur={() => (isAmountInvalid = false)}
-    />
-    <Button disabled={isBlocked} data-testid="count-take-amount" onclick={() => moveAmount('-')}>{t('take')}</Button>
-    <Button disabled={isBlocked} data-testid="count-add-amount" onclick={() => moveAmount('')}>{t('add')}</Button>
-  </form>
+  {#if !app.isReader}
+    <form onsubmit={(event) => event.preventDefault()}>
+      <input
+        bind:this={amountInput}
+        bind:value={amount}
+        type="text"
+        inputmode="decimal"
+        placeholder={t('amount')}
+        disabled={isBlocked}
+        aria-label={t('amountFor', { name })}
+        aria-invalid={isAmountInvalid}
+        autocomplete="off"
+        data-testid="count-amount"
+        oninput={() => (isAmountInvalid = false)}
+        onblur={() => (isAmountInvalid = false)}
+      />
+      <Button disabled={isBlocked} data-testid="count-take-amount" onclick={() => moveAmount('-')}>{t('take')}</Button>
+      <Button disabled={isBlocked} data-testid="count-add-amount" onclick={() => moveAmount('')}>{t('add')}</Button>
+    </form>
+  {/if}
 </div>
 {#if isAmountInvalid}<p class="invalid" role="alert">{t('amountInvalid')}</p>{/if}
 <p id={`${id}-hint`} hidden={typed === undefined}>{t('stocktakingHint')}</p>

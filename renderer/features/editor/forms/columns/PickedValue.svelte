@@ -113,7 +113,7 @@
   >
     <span class="shown">
       {#if isEmptyValue(value)}
-        <span class="faint">{t('choose')}</span>
+        {#if !app.isReader}<span class="faint">{t('choose')}</span>{/if}
       {:else if isLink}
         {#if linked}{visible(linked.key)}{:else if linked === null}<span class="faint">{t('linkUnknown')}</span>{/if}
       {:else if spec.kind === 'link' || spec.kind === 'file'}
@@ -122,7 +122,9 @@
         <Chips {spec} {value} />
       {/if}
     </span>
-    <ChevronDown size={15} aria-hidden="true" />
+    {#if !app.isReader}
+      <ChevronDown size={15} aria-hidden="true" />
+    {/if}
   </button>
   {#if linked}
     {@const label = t('openLinked', { name: visible(linked.key) })}

@@ -2,6 +2,7 @@
   /** The shown records as cards, in a lane for each choice of a column. */
   import { untrack } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
+  import { getApp } from '../../../../context/app.svelte.ts';
   import Chips from '../../../columns/controls/Chips.svelte';
   import type { Column } from '../../columns.ts';
   import type { TableRow } from '../../rows.ts';
@@ -22,6 +23,8 @@
     openKey: string | undefined;
   }
   let { session, records, column, openKey }: Props = $props();
+
+  const app = getApp();
 
   const { table } = untrack(() => session);
   const moves = untrack(() => new CardMoves(session));
@@ -84,7 +87,7 @@
               keptKey={moves.lastKey}
             />
           </div>
-          {#if !isOther}<NewCard lane={label} onAdd={(block) => add(block, lane)} />{/if}
+          {#if !isOther && !app.isReader}<NewCard lane={label} onAdd={(block) => add(block, lane)} />{/if}
         </div>
       {/each}
     </div>

@@ -2,6 +2,7 @@
   /** Contains the cards of a board or a calendar, and handles their keys and dragging. */
   import { tick, type Snippet } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
+  import { getApp } from '../../../../context/app.svelte.ts';
   import type { TableRow } from '../../rows.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { CardDrag } from './card-drag.svelte.ts';
@@ -21,6 +22,8 @@
     children: Snippet<[string | undefined]>;
   }
   let { label, keysHint, rows, moves, records, onDrop, onStep, children }: Props = $props();
+
+  const app = getApp();
 
   const STEPS: Readonly<Record<string, readonly [across: number, down: number]>> = {
     ArrowLeft: [-1, 0],
@@ -64,7 +67,7 @@
       if (!records.handleUndoKey(event)) return;
     } else if (step === undefined) return;
     else if (row === undefined) cardsIn(root)[0]?.focus();
-    else if (event.altKey) onStep(row, ...step);
+    else if (event.altKey && !app.isReader) onStep(row, ...step);
     else focusNeighbour(card, ...step);
     event.preventDefault();
     if (row !== undefined && (event.altKey || event.ctrlKey || event.metaKey)) void focusCard(row.key);
@@ -78,9 +81,9 @@
   role="group"
   tabindex="-1"
   aria-label={label}
-  aria-describedby={uid}
+  aria-describedby={app.isReader ? undefined : uid}
   {onkeydown}
-  {@attach drag.attach}
+  {@attach !app.isReader && drag.attach}
 >
   {@render children(overPlace)}
   <p id={uid} hidden>{keysHint}</p>

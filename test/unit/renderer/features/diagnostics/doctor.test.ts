@@ -10,7 +10,8 @@ import {
 } from '../../../../../renderer/client/doctor-text.ts';
 
 const { Doctor } = await import('../../../../../renderer/features/diagnostics/doctor.svelte.ts');
-const { FirstSync, firstSyncText } = await import('../../../../../renderer/features/team/first-sync.svelte.ts');
+const { FirstSync } = await import('../../../../../renderer/features/team/first-sync.svelte.ts');
+const { firstSyncText } = await import('../../../../../renderer/features/team/first-sync-text.ts');
 const { Isolation, ISOLATED_AFTER_MS } = await import('../../../../../renderer/features/copies/isolated.svelte.ts');
 
 interface Over {

@@ -81,6 +81,28 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
   return { app, device, backs, told, values, open, begin, kept, room, closeWindow, changeElsewhere };
 }
 
+test('AX-73 a demoted device keeps an edited cell unsaved until it is discarded', async () => {
+  const { app, device, values, begin } = await stopped({ a: { place: 'B12' } });
+  device.comeBack();
+  const session = await begin();
+  const { editing, table } = session;
+  session.selection.set(0, 1);
+  editing.begin('Attic');
+  Object.assign(app, { isReader: true });
+  editing.commit();
+  await soon(async () => assert.equal(editing.failed, 1));
+  assert.deepEqual(
+    editing.unsavedChanges(true).map(({ written }) => written),
+    ['"Attic"'],
+  );
+
+  editing.discard();
+  await soon(async () => assert.equal(editing.isSettled, true));
+  await soon(async () => assert.equal(table.rows[0]?.fields.get('place')?.text, 'B12'));
+  assert.deepEqual(values(), [{ place: 'B12' }]);
+  session.leave(app);
+});
+
 test('TB-6 unsaved cells are still there when the user returns', async () => {
   const { app, device, backs, told, values, open, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();

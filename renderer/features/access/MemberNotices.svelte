@@ -1,0 +1,54 @@
+<script lang="ts">
+  /** A device's open handover, and a removal that does not count. */
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { writerAt, writerText } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import GrantDialog from './GrantDialog.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    member: MemberInfo;
+  }
+  let { member }: Props = $props();
+
+  const app = getApp();
+  let isForcing = $state(false);
+</script>
+
+{#if member.handingOver === true}
+  <div data-testid="handing-over">
+    <p>{t('handingOver')}</p>
+    {#if app.isAdmin}<Button data-testid="dont-wait" onclick={() => (isForcing = true)}>{t('dontWait')}</Button>{/if}
+  </div>
+  {#if isForcing}
+    <GrantDialog
+      change={{ memberId: member.memberId, access: 'reader', force: true }}
+      title={t('forceTitle', { name: writerText(writerAt(member)) })}
+      description={t('forceText')}
+      action={t('force')}
+      onClose={() => (isForcing = false)}
+    />
+  {/if}
+{/if}
+{#if member.removalAskedBy !== undefined && app.isAdmin && !member.self}
+  <div data-testid="removal-asked">
+    <p>{t('removalAsked', { name: writerText(app.writerOf(member.removalAskedBy)) })}</p>
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 2 / -1;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
+  }
+
+  p {
+    flex: 1 1 14rem;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>
