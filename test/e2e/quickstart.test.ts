@@ -44,7 +44,7 @@ function stepsOfReadme(): readonly string[] {
 function wordsOf(step: string): readonly string[] {
   return [
     ...step.matchAll(
-      /`[^`]+`|\*[^*]+\*|"[^"]+"|\b(?:name the team|enter your name|copy the link|paste the link|name it|write it there)\b/g,
+      /`[^`]+`|\*[^*]+\*|"[^"]+"|\b(?:name the team|enter your name|copy the link|paste the link|enter a title|type the text)\b/g,
     ),
   ].map(([word]) => word);
 }
@@ -90,8 +90,8 @@ async function follow(word: string, { page }: Machine, carried: { link: string }
   else if (word === 'copy the link')
     carried.link = await page.getByLabel('Invitation link', { exact: true }).inputValue();
   else if (word === 'paste the link') await page.getByLabel('Invitation link or code').fill(carried.link);
-  else if (word === 'name it') await nameKey(page);
-  else if (word === 'write it there') await page.getByTestId('editor-text').pressSequentially(NOTE);
+  else if (word === 'enter a title') await nameKey(page);
+  else if (word === 'type the text') await page.getByTestId('editor-text').pressSequentially(NOTE);
   else if (word.startsWith('*')) await press(page, text);
   else if (word.startsWith('`')) await page.keyboard.press(text.replace('Ctrl', 'Control'));
   else await page.getByText(text, { exact: true }).first().waitFor();
