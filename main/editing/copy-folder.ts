@@ -14,6 +14,7 @@ import { Copy, SETTLE_MS, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from './file-names.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
 import { isMissing } from '../disk/local-file.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 import type { EditingPorts } from './ports.ts';
 
 /** Closed and unchanged copies are deleted this long after their last use. */
@@ -30,7 +31,7 @@ export class CopyFolder {
   #timer: NodeJS.Timeout | undefined;
   #running: Promise<void> = Promise.resolve();
   #queued: Promise<void> | undefined;
-  #journalWrite: Promise<unknown> = Promise.resolve();
+  readonly #journalWrites = new SerialQueue();
   #isClosed = false;
 
   constructor(ports: EditingPorts, folder: string, { team, copies }: Journal, onChange: () => void) {
@@ -93,7 +94,7 @@ export class CopyFolder {
   async close(): Promise<void> {
     this.#stopWatching();
     await this.#running;
-    await this.#journalWrite;
+    await this.#journalWrites.settled();
   }
 
   async #deleteIf(isExpendable: (copy: Copy) => boolean): Promise<void> {
@@ -120,7 +121,7 @@ export class CopyFolder {
       return this.refresh();
     }
     this.#stopWatching();
-    await this.#journalWrite;
+    await this.#journalWrites.settled();
     for (const name of names) await rm(join(folder, name), { force: true });
     await rmdir(folder).catch(() => undefined);
     await rm(journalOf(folder), { force: true });
@@ -156,11 +157,9 @@ export class CopyFolder {
   }
 
   #persist(): Promise<void> {
-    const written = this.#journalWrite.then(() =>
+    return this.#journalWrites.run(() =>
       writeJournal(this.#ports.folder, { team: this.team, copies: this.#copies.map(({ record }) => record) }),
     );
-    this.#journalWrite = written.catch(() => undefined);
-    return written;
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {

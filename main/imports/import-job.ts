@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import { ApiError, errorWithPhrase, fromDiskError } from '../contract/api-error.ts';
 import type { FileImport, FileImportState } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 import { Journal } from './journal.ts';
 import { Plan } from './plan.ts';
 import type { ImportTeam, Pass } from './ports.ts';
@@ -43,7 +44,7 @@ export class ImportJob {
   #record: ImportRecord;
   #hasBegun: boolean;
   #hasPlan: boolean;
-  #work: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #abort = new AbortController();
 
   constructor(team: ImportTeam, folder: string, record: ImportRecord, paths?: readonly string[]) {
@@ -70,7 +71,7 @@ export class ImportJob {
   /** Appends to the uploaded file `path`. */
   upload(path: string, chunks: Chunks, modifiedMs?: number): Promise<Upload> {
     this.#expect(this.#paths === undefined ? ['open'] : []);
-    return this.#enqueue(async () => {
+    return this.#queue.run(async () => {
       await this.#uploaded.create();
       const { onDisk, size } = this.#uploads.get(path) ?? { onDisk: this.#uploaded.newPath(), size: 0 };
       const added = await this.#uploaded.append(onDisk, this.#received(chunks)).catch(async (error: unknown) => {
@@ -145,18 +146,18 @@ export class ImportJob {
   async stop(): Promise<void> {
     if (this.info.state === 'undoing') return;
     this.#abort.abort(STOPPED);
-    await this.#work;
+    await this.#queue.settled();
     if (!this.#hasBegun && this.info.state !== 'failed') this.#set({ state: 'stopped', ...NO_TALLY });
   }
 
   async close(): Promise<void> {
     this.#abort.abort(SHUTDOWN);
-    await this.#work;
+    await this.#queue.settled();
   }
 
   /** Resolves when the import has stopped running. */
   async ended(): Promise<FileImport> {
-    await this.#work;
+    await this.#queue.settled();
     if (isRunning(this.info)) throw SHUTDOWN;
     return this.info;
   }
@@ -239,7 +240,7 @@ export class ImportJob {
     this.#abort = new AbortController();
     const { signal } = this.#abort;
     this.#set(first);
-    void this.#enqueue(async () => {
+    void this.#queue.run(async () => {
       try {
         if (this.info.state !== 'failed') await work(signal);
       } catch (error) {
@@ -247,12 +248,6 @@ export class ImportJob {
         else if (signal.reason === STOPPED) await this.#end({ state: 'stopped' });
       }
     });
-  }
-
-  #enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#work.then(work);
-    this.#work = done.catch(() => undefined);
-    return done;
   }
 
   #fail(thrown: unknown): Promise<void> {

@@ -17,6 +17,7 @@ import { readIfExists, removeFile, archivePath, STORE_DIR } from '../device/data
 import type { TeamCredentials, DeviceKey, Identity, Log, Parts } from '../engine/engine.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../device/new-identity.ts';
 import { ArchivedStores } from '../backup/archive.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface LocalStateInit {
   readonly dataDir: string;
@@ -48,7 +49,7 @@ export class LocalState {
   #isOpen = false;
   readonly #stopped = new AbortController();
   /** Serializes writes to the credentials file. */
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #writes = new SerialQueue();
 
   private constructor(init: LocalStateInit) {
     this.#init = init;
@@ -99,14 +100,14 @@ export class LocalState {
     await this.#store.commit([{ kind: 'meta', name: CREDENTIALS_ROW, bytes: charter.bytes }]);
     this.#charter = charter;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
-    await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
+    await this.#writes.run(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
       this.#init.log('warn', 'The charter file could not be written.', { err: error }),
     );
   }
 
   /** Saves the member records in the credentials file, so that the device can find its peers after losing its store. */
   async remember(records: readonly MemberRecord[]): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#writes.run(async () => {
       if (this.#charter === undefined) return;
       await writeDurably(this.#charterPath, this.#init.parts.introduce(this.#charter, records).bytes);
     });
@@ -121,7 +122,7 @@ export class LocalState {
     const { team } = this.#charter ?? {};
     this.#charter = undefined;
     // Remove the file first. With the file and an empty store, the device would rejoin the team.
-    await this.#inTurn(() => removeFile(this.#charterPath));
+    await this.#writes.run(() => removeFile(this.#charterPath));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
     this.#departure = {
@@ -189,12 +190,6 @@ export class LocalState {
     await this.take(parts.reenter(kept, this.identity));
     this.#warnings = [...this.#warnings, 'The store is new: this device fetches what it keeps from the others.'];
     log('warn', 'The store is new; the team is known from the charter file.', { team: kept.team.name });
-  }
-
-  #inTurn(change: () => Promise<void>): Promise<void> {
-    const done = this.#writing.then(change);
-    this.#writing = done.catch(() => undefined);
-    return done;
   }
 
   /** Archives the store and offers its records for import. @param writes Limits the offer to these writes. */

@@ -45,6 +45,7 @@ import { removedPhrase } from '../team/membership.ts';
 import { TeamLifecycle } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
 import { t } from '../shared/messages/errors.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface BackendInit {
   readonly parts: Parts;
@@ -92,7 +93,7 @@ class LocalBackend implements MemberBackend {
   readonly #newcomer: PairingGuest;
   readonly #stay: TeamLifecycle;
   readonly #entering: Entering;
-  #renaming: Promise<unknown> = Promise.resolve();
+  readonly #renames = new SerialQueue();
   #http: string | undefined;
 
   constructor(init: BackendInit) {
@@ -260,9 +261,7 @@ class LocalBackend implements MemberBackend {
 
   /** Changes are serialized, because each builds on the previous names. */
   rename(change: NameChange): Promise<void> {
-    const done = this.#renaming.then(() => this.#rename(change));
-    this.#renaming = done.catch(() => undefined);
-    return done;
+    return this.#renames.run(() => this.#rename(change));
   }
 
   async createTeam(choices: NewTeam): Promise<TeamInfo> {

@@ -4,6 +4,7 @@ import type { Mirror, MirrorAnswer } from '../contract/index.ts';
 import type { Ownership } from '../engine/engine.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import { t } from '../shared/messages/mirror.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
 import { readSettings, settingsRow, type MirrorSettings } from './settings.ts';
@@ -22,7 +23,7 @@ export class Mirrors {
   readonly #stopNotices: () => void;
   readonly #resumed: Promise<void>;
   /** Starting and stopping take turns. */
-  #queue: Promise<unknown>;
+  readonly #queue = new SerialQueue();
 
   /** Resumes the stored mirrors in the background. */
   constructor(init: MirrorsInit) {
@@ -33,7 +34,7 @@ export class Mirrors {
     this.#resumed = this.#resume().catch((error: unknown) =>
       init.log('error', 'The mirrors could not be resumed.', { err: error }),
     );
-    this.#queue = this.#resumed;
+    void this.#queue.run(() => this.#resumed);
   }
 
   /** Subscribes to changes of `list`. Returns a function that unsubscribes. */
@@ -49,7 +50,7 @@ export class Mirrors {
 
   /** @throws ApiError `BAD_REQUEST`. */
   async start(bucket: string, dir: string, waitMs: number | undefined): Promise<Mirror> {
-    const runner = await this.#inTurn(() => this.#start(bucket, dir));
+    const runner = await this.#queue.run(() => this.#start(bucket, dir));
     let timer: NodeJS.Timeout | undefined;
     await new Promise<void>((resolve, reject) => {
       if (waitMs !== undefined) timer = setTimeout(resolve, waitMs);
@@ -69,7 +70,7 @@ export class Mirrors {
 
   /** @throws ApiError `NOT_FOUND`. */
   end(bucket: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       await this.#find(bucket).erase();
       this.#runners.delete(bucket);
       this.#follow();
@@ -79,7 +80,7 @@ export class Mirrors {
   /** Interrupts the mirrors, which resume at the next start. */
   async stop(): Promise<void> {
     this.#stopNotices();
-    await this.#queue;
+    await this.#queue.settled();
     await Promise.all([...this.#runners.values()].map((runner) => runner.stop()));
   }
 
@@ -131,11 +132,5 @@ export class Mirrors {
     const runner = this.#runners.get(bucket);
     if (runner === undefined) throw new ApiError('NOT_FOUND', t.phrase('none', { bucket }));
     return runner;
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(work);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 }

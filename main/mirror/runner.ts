@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorError } from '../contract/index.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 import { nodeDisk } from './node-disk.ts';
 import { describe, toApiError } from './problems.ts';
 import type { MirrorSettings } from './settings.ts';
@@ -39,7 +40,7 @@ export class Runner {
   readonly #sync: Sync;
   readonly #watcher: Watcher;
   readonly #stopNotices: () => void;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #timer: { readonly atMs: number; readonly handle: NodeJS.Timeout } | undefined;
   #isQueued = false;
   #isBusy = true;
@@ -85,13 +86,13 @@ export class Runner {
     this.#sync.retryNow();
     for (let round = 0; round <= SETTLE_ROUNDS && !this.#stopping.signal.aborted; round += 1) {
       if (round > 0) await sleep(SETTLE_MS);
-      await this.#inTurn(() => this.#pass());
+      await this.#queue.run(() => this.#pass());
       if (!this.#sync.isSettling) return;
     }
   }
 
   async answer(answer: MirrorAnswer): Promise<void> {
-    await this.#inTurn(() => this.#sync.answer(answer)).catch((error: unknown) => Promise.reject(toApiError(error)));
+    await this.#queue.run(() => this.#sync.answer(answer)).catch((error: unknown) => Promise.reject(toApiError(error)));
     await this.syncNow();
   }
 
@@ -99,7 +100,7 @@ export class Runner {
     this.#stopping.abort();
     this.#stopNotices();
     clearTimeout(this.#timer?.handle);
-    await this.#queue;
+    await this.#queue.settled();
     this.#watcher.keep(() => false);
   }
 
@@ -116,12 +117,6 @@ export class Runner {
     return new Sync(ports, settings, (folder, id) => this.#watcher.add(folder, id));
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#queue.then(work);
-    this.#queue = done.catch(() => undefined);
-    return done;
-  }
-
   #schedule(ms: number): void {
     const atMs = performance.now() + ms;
     if (this.#stopping.signal.aborted || (this.#timer !== undefined && this.#timer.atMs <= atMs)) return;
@@ -130,7 +125,7 @@ export class Runner {
       this.#timer = undefined;
       if (this.#isQueued) return;
       this.#isQueued = true;
-      void this.#inTurn(() => {
+      void this.#queue.run(() => {
         this.#isQueued = false;
         return this.#pass();
       });

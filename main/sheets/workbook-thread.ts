@@ -6,6 +6,7 @@ import type { ApiErrorBody } from '../contract/error-code.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { revived, type Sheet, type TableRow } from './sheet.ts';
 import { t } from '../shared/messages/sheets.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface ReadJob {
   readonly bytes: Uint8Array;
@@ -29,16 +30,11 @@ const SCRIPT = new URL(
 const HEAP_MIB_MAX = 1_024;
 
 /** Workbooks are parsed one at a time, so their memory does not add up. */
-let previous: Promise<unknown> = Promise.resolve();
+const parsing = new SerialQueue();
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
-  const running = previous.then(() => runWorker(job, heapMibMax));
-  previous = running.then(
-    () => undefined,
-    () => undefined,
-  );
-  const reply = await running;
+  const reply = await parsing.run(() => runWorker(job, heapMibMax));
   if ('error' in reply) throw new ApiError(reply.error.code, reply.error.phrase ?? reply.error.message);
   const rows: TableRow[] = [];
   const giveWay = createYielder();

@@ -14,6 +14,7 @@ import { lanHosts } from './lan-hosts.ts';
 import { phoneDispatch } from './phone-dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 
 export interface OwnPhonesInit {
   /** The saved file's contents. */
@@ -75,7 +76,7 @@ export class OwnPhones implements PhoneRegistry {
   #isKept = true;
   #isStopped = false;
   /** Serializes changes to the server and the file. */
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(init: OwnPhonesInit) {
@@ -129,7 +130,7 @@ export class OwnPhones implements PhoneRegistry {
   async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
-    const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
+    const door = await this.#queue.run(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
       // Return to the previous address for the existing phones.
       void this.#settle();
       throw error;
@@ -181,7 +182,7 @@ export class OwnPhones implements PhoneRegistry {
       await this.#keep().catch((error: unknown) =>
         this.#init.log('warn', 'The phones could not be kept.', { err: error }),
       );
-    await this.#inTurn(() => this.#close());
+    await this.#queue.run(() => this.#close());
   }
 
   /** Revokes all keys when the team changes. */
@@ -201,7 +202,7 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   #settle(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       const isWanted = !this.#isStopped && this.#keys.phones.length + this.#keys.expected.length > 0;
       if (!isWanted) return this.#close();
       if (this.#server !== undefined) return;
@@ -336,7 +337,7 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   #keep(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       [this.#keptAt, this.#isKept] = [this.#now(), false];
       const kept: v.InferOutput<typeof form> = {
         teamId: this.#teamId,
@@ -346,12 +347,6 @@ export class OwnPhones implements PhoneRegistry {
       await this.#init.keep(Buffer.from(`${JSON.stringify(kept)}\n`));
       this.#isKept = true;
     });
-  }
-
-  #inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#last.then(change);
-    this.#last = done.catch(() => undefined);
-    return done;
   }
 
   #notify(): void {

@@ -5,6 +5,7 @@ import type { BackupState, BackupSummary, LastBackup, Params } from '../../contr
 import { noTeam } from '../../engine/call.ts';
 import type { Engine, Log } from '../../engine/engine.ts';
 import { t } from '../../shared/messages/backups.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { StoredRecords } from '../stored-records.ts';
 import { isDue, warningOf, type BackupWarning } from './schedule.ts';
 import { readSettings, saveSettings, type BackupSettings } from './settings.ts';
@@ -40,7 +41,7 @@ export class DailyBackups {
   #endedMs = -Infinity;
   #checkedWallMs: number;
   #timer: NodeJS.Timeout | undefined;
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   /** The run that has not begun. Further requests share it. */
   #waiting: Promise<void> | undefined;
   #running: { readonly abort: AbortController; keys: number } | undefined;
@@ -162,7 +163,7 @@ export class DailyBackups {
     this.#running?.abort.abort();
     const late = Promise.withResolvers<void>();
     const timer = setTimeout(late.resolve, STOP_MS);
-    await Promise.race([this.#turn, late.promise]);
+    await Promise.race([this.#queue.settled(), late.promise]);
     clearTimeout(timer);
   }
 
@@ -196,21 +197,15 @@ export class DailyBackups {
   /** Cancels the current run, which has the old settings. */
   #change(next: () => Promise<BackupSettings | undefined>): Promise<void> {
     this.#running?.abort.abort();
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       const settings = await next();
       await saveSettings(this.#init.dataDir, settings);
       this.#use(settings);
     });
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(work);
-    this.#turn = done.catch(() => undefined);
-    return done;
-  }
-
   #enqueueRun(): Promise<void> {
-    return (this.#waiting ??= this.#inTurn(async () => {
+    return (this.#waiting ??= this.#queue.run(async () => {
       this.#waiting = undefined;
       const [settings, team] = [this.#settings, this.#init.team()];
       if (settings !== undefined && team !== undefined && !this.#isStopped && !this.#isForeign())
