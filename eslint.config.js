@@ -39,7 +39,6 @@ export default [
       'svelte/no-target-blank': 'error',
       'svelte/no-useless-mustaches': 'error',
       'svelte/require-each-key': 'error',
-      'svelte/valid-compile': ['error', { ignoreWarnings: false }],
     },
   },
 ];

@@ -11,10 +11,11 @@
 import { parseArgs } from 'node:util';
 import { build } from '../main/scripts/build.ts';
 import { provideAll } from './provide/index.ts';
+import { groupFiles } from './runner/groups.ts';
 import { SERIAL, type Tier, TIERS } from './runner/plan.ts';
 import { runPool } from './runner/pool.ts';
 import { ROOT, updateCache } from './runner/project.ts';
-import { type FileResult, runFile, type Timing } from './runner/run-file.ts';
+import { type FileResult, runFile, runGroup, type Timing } from './runner/run-file.ts';
 import {
   estimateTiming,
   findTests,
@@ -29,6 +30,7 @@ import {
 const SLOWEST_LISTED = 10;
 
 const results = new Map<string, FileResult>();
+const timings = new Map<string, Timing>();
 
 async function main(): Promise<boolean> {
   process.chdir(ROOT);
@@ -67,26 +69,49 @@ function filesOf({ name }: Tier, { files }: Selection): readonly string[] {
 
 async function runTier(tier: Tier, selection: Selection): Promise<void> {
   const { shortened } = selection;
-  const secondsOf = (file: string): number => estimateTiming(file, file in shortened).wallSeconds;
-  // Longest first, so that no long file runs alone at the end.
-  const files = filesOf(tier, selection).toSorted((a, b) => secondsOf(b) - secondsOf(a));
-  const run = async (file: string): Promise<void> => {
-    const result = await runFile(file, { shortening: shortened[file], lowPriority: tier.lowPriority });
-    const { ok, output, wallSeconds, cpuSeconds } = result;
-    results.set(file, result);
-    if (ok) updateCache<Timing>(TIMINGS_FILE, { [timingKey(file, file in shortened)]: { wallSeconds, cpuSeconds } });
-    console.log(`${output}\n${ok ? '' : '✖ '}${file}: ${formatTiming(result)}`);
-  };
+  const files = filesOf(tier, selection);
+  const shared = selection.isGrouped && !tier.usesProcesses ? files.filter((file) => !(file in shortened)) : [];
+  const alone = files.filter((file) => !shared.includes(file) && !SERIAL.includes(file));
+  const secondsOf = (group: readonly string[]): number =>
+    group.reduce((sum, file) => sum + estimateTiming(file, file in shortened).wallSeconds, 0);
+  // Longest first, so that no long group runs alone at the end.
+  const groups = [...groupFiles(shared), ...alone.map((file) => [file])].sort((a, b) => secondsOf(b) - secondsOf(a));
+  const run = (group: readonly string[]): Promise<void> =>
+    group.length === 1 ? runAlone(group[0] ?? '', tier, selection) : runTogether(group, tier);
   console.log(`\n# ${tier.name}: ${files.length} files`);
   const startMs = performance.now();
-  const parallel = files.filter((file) => !SERIAL.includes(file));
-  await runPool(parallel, tier.concurrency, run);
-  for (const file of files) if (SERIAL.includes(file)) await run(file);
+  await runPool(groups, tier.concurrency, run);
+  for (const file of files) if (SERIAL.includes(file)) await run([file]);
   console.log(`# ${tier.name}: ${((performance.now() - startMs) / 1_000).toFixed(1)} s`);
 }
 
+async function runAlone(file: string, { lowPriority }: Tier, { shortened }: Selection): Promise<void> {
+  const result = await runFile(file, { shortening: shortened[file], lowPriority });
+  const { ok, wallSeconds, cpuSeconds } = result;
+  if (ok) saveTiming(timingKey(file, file in shortened), { wallSeconds, cpuSeconds });
+  report(file, result);
+}
+
+async function runTogether(files: readonly string[], { lowPriority }: Tier): Promise<void> {
+  const result = await runGroup(files, lowPriority);
+  for (const [file, wallSeconds] of result.secondsByFile) saveTiming(file, { wallSeconds, cpuSeconds: undefined });
+  const broken = files.filter((file) => !result.secondsByFile.has(file));
+  const group = `the group of ${files.length} files from ${files[0]}`;
+  report(broken.length === 0 ? group : `${broken.join(', ')}, in ${group}`, result);
+}
+
+function saveTiming(key: string, timing: Timing): void {
+  timings.set(key, timing);
+  updateCache(TIMINGS_FILE, { [key]: timing });
+}
+
+function report(name: string, result: FileResult): void {
+  results.set(name, result);
+  console.log(`${result.output}\n${result.ok ? '' : '✖ '}${name}: ${formatTiming(result)}`);
+}
+
 function summarize({ omissions }: Selection): boolean {
-  const slowest = [...results].sort(([, a], [, b]) => b.wallSeconds - a.wallSeconds).slice(0, SLOWEST_LISTED);
+  const slowest = [...timings].sort(([, a], [, b]) => b.wallSeconds - a.wallSeconds).slice(0, SLOWEST_LISTED);
   printList(
     `Slowest files (all timings are in .cache/${TIMINGS_FILE}):`,
     slowest.map(([file, timing]) => `${file}: ${formatTiming(timing)}`),

@@ -100,9 +100,9 @@ export class LocalState {
     await this.#store.commit([{ kind: 'meta', name: CREDENTIALS_ROW, bytes: charter.bytes }]);
     this.#charter = charter;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
-    await this.#writes.run(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
-      this.#init.log('warn', 'The charter file could not be written.', { err: error }),
-    );
+    await this.#writes
+      .run(() => writeDurably(this.#charterPath, charter.bytes))
+      .catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
   }
 
   /** Saves the member records in the credentials file, so that the device can find its peers after losing its store. */

@@ -197,6 +197,9 @@ async function main(): Promise<void> {
     for (const [name, start] of rounds.length % 2 === 0 ? systems : systems.toReversed())
       await measure(name, start, round);
     rounds.push(round);
+    // A round takes minutes, so an interrupted run still leaves its figures.
+    const rates = [...round].map(([title, { opsPerSecond }]) => `${title}: ${opsPerSecond.toFixed(0)}`);
+    console.error(`round ${rounds.length}, keys a second: ${rates.join(', ')}`);
   }
   const lines = loads.flatMap(([line]) => VERBS.map((verb) => `${verb} ${line}`));
   console.log(`1 KiB, three members on loopback, medians of ${rounds.length} rounds.`);

@@ -41,6 +41,13 @@ export const SLOW: readonly string[] = [
 /** These measure load or cause it, so they run one at a time after the rest of their tier. */
 export const SERIAL: readonly string[] = ['test/cluster/flooding-peer.test.ts', 'test/cluster/large-team.test.ts'];
 
+/** Files and folders that never share a process, in addition to those that `groups.ts` recognizes by their source. */
+export const OWN_PROCESS: readonly string[] = [
+  // Their harness has an `after` hook, which only the first file of a group would get.
+  'test/unit/p2p/libp2p/',
+  'test/unit/main/status/activity-file.test.ts',
+];
+
 export const FULL_ONLY: readonly { readonly reason: string; readonly files: readonly string[] }[] = [
   {
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
@@ -119,6 +126,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'installing, packaging and developer commands',
     files: [
+      'test/cluster/demo.test.ts',
       'test/cluster/documented-commands.test.ts',
       'test/e2e/dev.test.ts',
       'test/e2e/installing.test.ts',
@@ -201,6 +209,11 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
       'until it is aborted',
     ],
   },
+  'test/e2e/live.test.ts': {
+    reason: 'without crossing saves and typing in tables',
+    only: ['LV-1 ', 'LV-2 ', 'TS-150 ', 'LV-40 '],
+  },
+  'test/e2e/following.test.ts': { reason: 'only a rename and an edit made apart', only: ['MV-30 '] },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/moves/moves.test.ts': {
     reason: 'the first 15 random seeds, and all regression seeds',

@@ -1,10 +1,11 @@
-/** Runs one test file in its own process, and measures it. */
+/** Runs one test file or a group of files in a process, and measures it. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { END_OF_FILE } from './groups.ts';
 import type { Shortening } from './plan.ts';
 import { CACHE, ROOT } from './project.ts';
 
@@ -23,6 +24,11 @@ export interface FileResult extends Timing {
   readonly skipped: number;
 }
 
+export interface GroupResult extends FileResult {
+  /** The duration of each file that passed. */
+  readonly secondsByFile: ReadonlyMap<string, number>;
+}
+
 export interface FileOptions {
   readonly shortening?: Shortening | undefined;
   readonly lowPriority?: boolean | undefined;
@@ -37,19 +43,44 @@ const ENV = {
   NODE_COMPILE_CACHE: join(CACHE, 'compiled'),
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
+const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
+const PASSED_SUITE = /^✔ (.+) \(([\d.]+)ms\)$/gm;
 const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
 const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
 
-export async function runFile(file: string, { shortening, lowPriority }: FileOptions = {}): Promise<FileResult> {
+export function runFile(file: string, options: FileOptions = {}): Promise<FileResult> {
+  return run([file], options);
+}
+
+/** Runs the files one after another in one process. */
+export async function runGroup(files: readonly string[], lowPriority?: boolean): Promise<GroupResult> {
+  const result = await run([GROUP_ENTRY, ...files], { lowPriority });
+  const lines = result.output.split('\n');
+  const kept = lines.filter((line) => !line.startsWith(`✔ ${END_OF_FILE} (`));
+  const ended = lines.length - kept.length;
+  const output = kept.join('\n');
+  return {
+    ...result,
+    // A file that exits the process must not hide the files after it.
+    ok: result.ok && ended === files.length,
+    output,
+    passed: Math.max(result.passed - ended, 0),
+    secondsByFile: new Map(
+      [...output.matchAll(PASSED_SUITE)].map(([, file = '', ms]) => [file, Math.round(Number(ms) / 100) / 10]),
+    ),
+  };
+}
+
+async function run(files: readonly string[], { shortening, lowPriority }: FileOptions): Promise<FileResult> {
   const only = shortening?.only ?? [];
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     process.execPath,
     '--test-reporter=spec',
-    ...(readFileSync(file, 'utf8').includes('fast-check') ? ['--import', SEED] : []),
+    ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...only.map((title) => `--test-name-pattern=${title.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}`),
-    file,
+    ...files,
   ];
   const startMs = performance.now();
   const child = spawn(program, args, {

@@ -9,6 +9,8 @@ import type { Timing } from './run-file.ts';
 export interface Selection {
   readonly files: readonly string[];
   readonly shortened: Readonly<Record<string, Shortening>>;
+  /** Whether files that start no real members may share a process. */
+  readonly isGrouped: boolean;
   /** Lines for the summary. */
   readonly omissions: readonly string[];
 }
@@ -43,7 +45,7 @@ export function findTests(names: readonly string[]): readonly string[] {
 }
 
 export function selectFull(tests: readonly string[]): Selection {
-  return { files: tests, shortened: {}, omissions: [] };
+  return { files: tests, shortened: {}, isGrouped: false, omissions: [] };
 }
 
 /** @param named Files given on the command line, which run even if the plan leaves them out. */
@@ -53,7 +55,7 @@ export function selectQuick(tests: readonly string[], named: readonly string[]):
     const left = group.filter((file) => tests.includes(file) && !files.includes(file));
     return left.length === 0 ? [] : [`${reason}:\n    ${left.map(shortName).join(', ')}`];
   });
-  return { files, shortened: SHORTENED, omissions: [...omitted, ...describeShortened(files)] };
+  return { files, shortened: SHORTENED, isGrouped: true, omissions: [...omitted, ...describeShortened(files)] };
 }
 
 /** The tests affected by the commits since `base` and by uncommitted changes. */
@@ -73,7 +75,7 @@ export function selectChanged(tests: readonly string[], base: string): Selection
     const listed = left.slice(0, LISTED_MAX).map(shortName).join(', ') + (left.length > LISTED_MAX ? ', …' : '');
     return left.length === 0 ? [] : [`${left.length} affected ${name} files that did not fit:\n    ${listed}`];
   });
-  return { files, shortened: SHORTENED, omissions: [...omitted, ...describeShortened(files)] };
+  return { files, shortened: SHORTENED, isGrouped: false, omissions: [...omitted, ...describeShortened(files)] };
 }
 
 /** A shortened run has its own timing. */

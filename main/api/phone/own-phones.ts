@@ -130,11 +130,13 @@ export class OwnPhones implements PhoneRegistry {
   async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
-    const door = await this.#queue.run(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
-      // Return to the previous address for the existing phones.
-      void this.#settle();
-      throw error;
-    });
+    const door = await this.#queue
+      .run(() => this.#openAt(this.#choose(host)))
+      .catch((error: unknown) => {
+        // Return to the previous address for the existing phones.
+        void this.#settle();
+        throw error;
+      });
     const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
     setTimeout(() => void this.#settle().then(() => this.#notify()), CODE_LIVES_MS + 1).unref();
     this.#notify();

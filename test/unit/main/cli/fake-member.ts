@@ -5,9 +5,9 @@ import { createServer, type RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
+import { LAUNCHER } from '../../../cluster/member-harness.ts';
 
-export const CLI = fileURLToPath(new URL('../../../../main/ringleaf.js', import.meta.url));
+export const CLI = LAUNCHER;
 
 export async function run(dir: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {
   const child = spawn(process.execPath, [CLI, ...args], {

@@ -1,0 +1,29 @@
+/** Decides which test files share a process. Most unit tests take less time than loading the modules that they test. */
+import { readFileSync } from 'node:fs';
+import { OWN_PROCESS } from './plan.ts';
+
+/** The title of the step that `group-entry.ts` runs after each file. It is not counted as a test. */
+export const END_OF_FILE = 'end of a file in a group';
+
+const GROUP_FILES_MAX = 24;
+/** These can change the process for the files that follow, or depend on being the first to load a module. */
+const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|memoryUsage))\b|process\.env\S* = /;
+
+/** Splits `files` into groups of neighbours. A file that needs its own process forms a group of one. */
+export function groupFiles(files: readonly string[]): readonly (readonly string[])[] {
+  const needsOwnProcess = (file: string): boolean =>
+    OWN_PROCESS.some((path) => file.startsWith(path)) || PROCESS_STATE.test(readFileSync(file, 'utf8'));
+  const groups = files.filter(needsOwnProcess).map((file) => [file]);
+  const bySide = new Map<string, string[]>();
+  for (const file of files.filter((one) => !groups.some(([alone]) => alone === one))) {
+    const side = /^test\/(?:unit\/)?[^/]+/.exec(file)?.[0] ?? '';
+    const group = bySide.get(side);
+    if (group !== undefined && group.length < GROUP_FILES_MAX) group.push(file);
+    else {
+      const next = [file];
+      bySide.set(side, next);
+      groups.push(next);
+    }
+  }
+  return groups;
+}
