@@ -16,13 +16,15 @@ import {
   shell,
 } from 'electron';
 import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
-import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
+import { type DeepLink, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
 import { closeAction } from './desktop/quit-plan.ts';
 import { Companion } from './desktop/companion.ts';
 import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
-import { MemberLink } from './desktop/member-link.ts';
+import type { LinkPort } from './desktop/member-link.ts';
+import { teamIn } from './desktop/app-files.ts';
+import { chosenTeamDir, placeOf, teamDirOf } from './device/team-list.ts';
 import { exitLikeNode } from './desktop/node-exit.ts';
 import { keepForGood, sweepCopies } from './desktop/opened-copies.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
@@ -96,6 +98,7 @@ class Desktop {
       onLocked: (wasWrong) => this.#unlocking.onLocked(wasWrong),
       onKeychain: (ask) => keychain.answer(ask),
       onSafeMode: (reason) => this.#enterSafeMode(reason),
+      onTeams: (teams) => this.#companion.setTeams(teams),
     });
     this.#unlocking = new Unlocking({
       send: (passphrase) => this.#host.unlock(passphrase),
@@ -106,14 +109,15 @@ class Desktop {
       log: this.#log,
       keychain,
       icons: join(built, 'tray'),
-      onOpen: (route) => this.reopen(route),
+      onOpen: (route, team) => this.reopen(route, null, team),
+      connect: (team) => this.#linkTo(team),
       onQuit: () => app.quit(),
       onLanguageChange: () => this.#setMenu(),
       onState: (state) => this.#toPage('ringleaf-desktop-state', state),
     });
     this.#quitting = new Quitting({
       icon: join(built, 'tray/window.png'),
-      waiting: () => this.#companion.watch.waiting(),
+      waiting: () => this.#companion.watches.waiting(),
       hasFiles: () => this.#isAdding || this.#saving?.isBusy === true,
       hasUnsavedTyping: () => this.#companion.hasUnsavedTyping,
       onBegin: () => this.#toPage('ringleaf-desktop-command', 'save-typing' satisfies DesktopCommand),
@@ -126,7 +130,11 @@ class Desktop {
     applyLanguage(this.#companion.language, app.getPreferredSystemLanguages());
     restrictSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
     const changedCopies = sweepCopies(this.#copies);
-    const teamFiles = new TeamFiles((params) => this.#companion.watch.readFile(params));
+    const teamFiles = new TeamFiles(
+      (params, team) =>
+        this.#companion.watches.of(team)?.readFile(params) ?? Promise.reject(new Error(t('memberStarting'))),
+    );
+    this.#companion.team = this.teamNamed(this.#launch.team) ?? this.#companion.team;
     const saving = handleDownloads(session.defaultSession, {
       folder: () => app.getPath('downloads'),
       errorAt: (url) => teamFiles.errorAt(url),
@@ -147,12 +155,13 @@ class Desktop {
     ipcMain.on('ringleaf-port-wanted', (event) => {
       if (!this.#isFromPage(event)) return;
       this.#pageListens = true;
+      this.#companion.team = teamIn(event.senderFrame?.url ?? '');
       this.#connectPage();
     });
     ipcMain.on('ringleaf-desktop-ask', (event, raw: unknown) => {
       const request = this.#isFromPage(event) ? pageRequestOf(raw) : null;
       if (request?.type === 'open-file') saving.opens(request.url);
-      if (request?.type === 'working-copy' && isWorkingCopy(request.path, this.#launch.dataDir)) {
+      if (request?.type === 'working-copy' && isWorkingCopy(request.path, this.#shownDataDir)) {
         if (request.action === 'open') void openWithProgram(request.path, PROGRAMS);
         else PROGRAMS.showInFolder(request.path);
       }
@@ -176,21 +185,36 @@ class Desktop {
   }
 
   /** Handles a second launch, a click on the icon or a deep link. Cancels quitting. */
-  reopen(route: string | null, link: DeepLink | null = null): void {
+  reopen(route: string | null, link: DeepLink | null = null, team?: string): void {
     this.#quitting.stay();
     // If the app is already quitting, it cannot show a window; relaunch it after it exits.
     if (this.#quitting.allowed) app.relaunch({ args: relaunchArgs(process.argv.slice(1), link) });
-    else this.show(link === null ? route : welcomeRoute(link));
+    else this.show(link === null ? route : welcomeRoute(link), team);
+  }
+
+  /** Resolves `--team` to an id. An unknown name is reported, and leaves the current team. */
+  teamNamed(name: string | undefined): string | undefined {
+    try {
+      return name === undefined ? undefined : placeOf(chosenTeamDir(this.#launch.dataDir, name)).id;
+    } catch (error) {
+      console.error(`ringleaf: ${error instanceof Error ? error.message : String(error)}`);
+      return undefined;
+    }
   }
 
   /** @param route `null` keeps the current route. */
-  show(route: string | null): void {
+  show(route: string | null, team = this.#companion.team): void {
+    const isOther = team !== this.#companion.team;
+    // Loading another team would abort the page's uploads.
+    if (isOther && this.#isAdding) return this.show(null);
+    this.#companion.team = team;
     this.#route = route ?? this.#route;
     if (!app.isReady()) return;
     if (this.#window === null) this.#open(false);
     else {
       bringToFront(this.#window);
-      if (this.#route !== '' && this.#safeModeReason === null && !this.#unlocking.isShown) this.#showHome();
+      if ((this.#route !== '' || isOther) && this.#safeModeReason === null && !this.#unlocking.isShown)
+        this.#showHome();
     }
   }
 
@@ -199,7 +223,7 @@ class Desktop {
     if (url === SHOW_DATA_URL) void shell.openPath(this.#launch.dataDir);
     if (url !== RETRY_URL || this.#safeModeReason === null) return;
     this.#safeModeReason = null;
-    this.#companion.watch.detach('starting');
+    this.#companion.watches.detach('starting');
     this.#showHome();
     this.#host.start();
   }
@@ -306,14 +330,14 @@ class Desktop {
     if (this.#window === null) return;
     const route = this.#route;
     this.#route = '';
-    showHome(this.#window, route);
+    showHome(this.#window, this.#companion.team, route);
   }
 
   #enterSafeMode(reason: string): void {
     this.#safeModeReason = reason;
     this.#unlocking.onEnd();
     this.#log.write('error', 'The member cannot run: safe mode.', { reason });
-    this.#companion.watch.detach('stopped', reason);
+    this.#companion.watches.detach('stopped', reason);
     if (this.#window !== null) showSafeMode(this.#window);
   }
 
@@ -330,14 +354,21 @@ class Desktop {
       this.#showHome();
     }
     this.#connectPage();
+    this.#companion.watches.attach();
+  }
+
+  #linkTo(team: string): LinkPort | null {
     const { port1, port2 } = new MessageChannelMain();
-    const { watch } = this.#companion;
-    if (this.#host.addClient(port1)) watch.attach(new MemberLink(linkPortOf(port2), (event) => watch.onEvent(event)));
+    return this.#host.addClient(port1, team) ? linkPortOf(port2) : null;
+  }
+
+  get #shownDataDir(): string {
+    return teamDirOf(placeOf(this.#launch.dataDir).firstDir, this.#companion.team);
   }
 
   #onMemberDown(): void {
     if (!this.#quitting.allowed) this.#log.write('warn', 'The member went away.');
-    this.#companion.watch.detach('starting');
+    this.#companion.watches.detach('starting');
   }
 
   #command(command: DesktopCommand): void {
@@ -357,7 +388,9 @@ class Desktop {
   #connectPage(): void {
     if (this.#window === null || !this.#pageListens || !this.#host.serving) return;
     const { port1, port2 } = new MessageChannelMain();
-    if (this.#host.addClient(port1)) this.#window.webContents.postMessage('ringleaf-port', null, [port2]);
+    const { webContents } = this.#window;
+    if (this.#host.addClient(port1, teamIn(webContents.mainFrame.url)))
+      webContents.postMessage('ringleaf-port', null, [port2]);
   }
 }
 
@@ -369,7 +402,10 @@ function run(launch: Launch): void {
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   if (app.isPackaged) app.setAsDefaultProtocolClient('ringleaf');
   app.setAppUserModelId('org.ringleaf.desktop');
-  app.on('second-instance', (_event, argv) => desktop.reopen(null, deepLinkIn(argv)));
+  app.on('second-instance', (_event, argv) => {
+    const { link, team } = launchOf(argv, { env: {}, appData: app.getPath('appData') });
+    desktop.reopen(null, link, desktop.teamNamed(team));
+  });
   app.on('open-url', (event, url) => {
     event.preventDefault();
     desktop.reopen(null, parseDeepLink(url));

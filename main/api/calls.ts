@@ -23,6 +23,7 @@ import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
 import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
 import { TEAM_CALLS, type TeamHost } from '../team/calls.ts';
+import { TEAM_COPY_CALLS, TEAM_LIST_CALLS, type TeamsHost } from '../teams/calls.ts';
 import { TRASH_CALLS, type TrashHost } from '../trash/calls.ts';
 
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
@@ -43,6 +44,7 @@ export type CallHost = BackupHost &
   SheetsHost &
   StatusHost &
   TeamHost &
+  TeamsHost &
   TrashHost;
 
 const DECLARED = {
@@ -67,6 +69,8 @@ const DECLARED = {
   ...IMPORT_CALLS,
   ...TEAM_CALLS,
   ...ACCESS_CALLS,
+  ...TEAM_LIST_CALLS,
+  ...TEAM_COPY_CALLS,
   ...DEVICE_CALLS,
   ...STATUS_CALLS,
 };

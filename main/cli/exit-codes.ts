@@ -35,6 +35,7 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   NEEDS_UPDATE: 4,
   CANNOT_LISTEN: 4,
   KEYCHAIN_UNAVAILABLE: 4,
+  TEAM_UNAVAILABLE: 4,
   NOT_YET: 4,
   INTERNAL: 5,
 };

@@ -78,6 +78,26 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   duplicate: { words: 'BUCKET KEY', does: 'copy a key to an unused name beside it' },
   'del-all': { words: 'BUCKET PREFIX', does: 'delete every key that starts with PREFIX' },
   jobs: { words: '[stop|undo] [JOB]', does: 'list the jobs of mv and del-all, or stop or undo one' },
+  teams: {
+    words: '[create|join|open|remove] [NAME|INVITE]',
+    does: "list this device's teams, or add, unlock or remove one",
+    more: `Every command takes --team to choose one:
+  ringleaf teams create "Only me"
+  ringleaf --team "Only me" put notes Plan.md "A private note"`,
+  },
+  'copy-to': {
+    words: 'TEAM BUCKET [KEY]',
+    does: 'copy a key or a folder, with attachments, to another team of this device',
+    options: ['folder', 'bucket', 'dry-run'],
+    more: 'Keys keep their names, and nothing is overwritten. --bucket names another bucket in that team.',
+  },
+  'move-to': {
+    words: 'TEAM BUCKET [KEY]',
+    does: 'like copy-to, and then delete here what the other team has',
+    options: ['folder', 'bucket', 'dry-run'],
+    more: 'The history stays in this team, whose members can still read the keys in the Trash.',
+  },
+  copies: { words: '[stop|undo] [ID]', does: 'list the jobs of copy-to and move-to, or stop or undo one' },
   edit: {
     words: 'BUCKET KEY',
     does: 'print the path of a working copy; each save becomes a new version',
@@ -243,6 +263,7 @@ export type CommandName = keyof typeof COMMAND_HELP;
 
 const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: string, words: string]>> = {
   'data-dir': ['DIR', 'the data folder of the member that is asked'],
+  team: ['NAME', 'ask this team of the device, by name or id'],
   json: ['', 'print what the HTTP API answers'],
   file: ['F', 'read from this file, or write to it'],
   type: ['T', 'content type, such as text/markdown'],
@@ -298,6 +319,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
 const START = `ringleaf start [options]: run a member in the foreground
 
   --data-dir DIR       the data folder
+  --team NAME          the team that these options are for; the device's other teams start too
   --name NAME          what this device is called
   --person NAME        who works at it; "" for nobody
   --create-team NAME   create a team (--partitions Q: a power of two up to 4,096)
@@ -338,7 +360,7 @@ const OTHER_NAMES: Readonly<Record<string, CommandName>> = {
 
 export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] {
   const { options = [] }: CommandHelp = COMMAND_HELP[name];
-  return [...options, 'data-dir', 'json'];
+  return [...options, 'data-dir', 'team', 'json'];
 }
 
 /** Suggests the option for an abbreviated or mistyped `--typed`. */
@@ -360,7 +382,7 @@ const spelled = (name: string, words: string): string => `ringleaf ${name} ${wor
 
 export const OVERVIEW = `${spelled('start', '[options]').padEnd(COLUMN)}run a member
 ${commands.map(([name, { words, does }]) => `${spelled(name, words).padEnd(COLUMN)}${does}\n`).join('')}
-Everywhere: --data-dir DIR, --json. "ringleaf COMMAND --help" has the options of a command.
+Everywhere: --data-dir DIR, --team NAME, --json. "ringleaf COMMAND --help" has the options of a command.
 Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there.
 `;
 

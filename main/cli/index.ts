@@ -9,6 +9,7 @@ type Command = (call: Invocation) => Promise<ExitCode>;
 const keys = () => import('./key-commands.ts');
 const team = () => import('./team-commands.ts');
 const moving = () => import('./job-commands.ts');
+const allTeams = () => import('./teams-command.ts');
 const editing = () => import('./editing-commands.ts');
 const emptying = () => import('./trash-commands.ts');
 const linking = () => import('./link-commands.ts');
@@ -37,6 +38,10 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   duplicate: async () => (await moving()).duplicate,
   'del-all': async () => (await moving()).deleteAll,
   jobs: async () => (await moving()).jobs,
+  teams: async () => (await allTeams()).teams,
+  'copy-to': async () => (await allTeams()).copyTo,
+  'move-to': async () => (await allTeams()).moveTo,
+  copies: async () => (await allTeams()).copies,
   edit: async () => (await editing()).edit,
   edits: async () => (await editing()).edits,
   'edit-done': async () => (await editing()).editDone,
@@ -96,7 +101,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   if (!isCommand(name)) return noCommand(name);
   try {
     const [command, { hintOf, invocationOf }] = await Promise.all([COMMANDS[name](), import('./invocation.ts')]);
-    const call = invocationOf(name, rest, process.env);
+    const call = await inChosenTeam(invocationOf(name, rest, process.env));
     const useless = call.given.filter((option) => !optionsOf(name).some((known) => known === option));
     // Ignoring these options would write more than the user intended.
     const guarding = useless.find((option) => option === 'dry-run' || (option === 'context' && name === 'import'));
@@ -110,6 +115,12 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   } catch (error) {
     return report(error, name, rest);
   }
+}
+
+async function inChosenTeam(call: Invocation): Promise<Invocation> {
+  const chosen = call.option('team') ?? (process.env['RINGLEAF_TEAM'] || undefined);
+  if (chosen === undefined) return call;
+  return (await import('./chosen-team.ts')).inTeam(call, chosen);
 }
 
 /** Handles errors on stdout. A running member prints only its ready line, so it keeps serving. */
@@ -186,8 +197,8 @@ function commandFirst(argv: readonly string[]): readonly string[] {
   let at = 0;
   while (at < argv.length) {
     const word = argv[at] ?? '';
-    if (word === '--json' || word.startsWith('--data-dir=')) at += 1;
-    else if (word === '--data-dir') at += 2;
+    if (word === '--json' || /^--(?:data-dir|team)=/.test(word)) at += 1;
+    else if (word === '--data-dir' || word === '--team') at += 2;
     else break;
   }
   const [name, ...rest] = argv.slice(at);

@@ -1,6 +1,7 @@
 /** The options of all commands, as `parseArgs` reads them. `help.ts` says which command has which. */
 export const OPTIONS = {
   'data-dir': { type: 'string' },
+  team: { type: 'string' },
   json: { type: 'boolean' },
   file: { type: 'string' },
   type: { type: 'string' },

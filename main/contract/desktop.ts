@@ -61,6 +61,8 @@ export interface FileLinkParts {
   readonly dot: string;
   readonly size: number;
   readonly contentType: string;
+  /** The id of a further team of this device. */
+  readonly team?: string;
 }
 
 /** Progress of a download. */

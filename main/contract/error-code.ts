@@ -14,6 +14,7 @@ export type ErrorCode =
   | 'OVERLOADED'
   | 'QUORUM_UNREACHABLE'
   | 'NO_TEAM'
+  | 'TEAM_UNAVAILABLE'
   | 'STORE_READ_ONLY'
   | 'QUARANTINED'
   | 'ALREADY_IN_TEAM'

@@ -26,6 +26,7 @@ import type { SheetCalls } from './sheets.ts';
 import type { StatusCalls } from './status.ts';
 import type { TableCalls } from './tables.ts';
 import type { TeamCalls } from './team.ts';
+import type { TeamsCalls } from './teams.ts';
 import type { TrashCalls } from './trash.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
 
@@ -59,6 +60,7 @@ export type * from './status.ts';
 export type * from './summary.ts';
 export type * from './tables.ts';
 export type * from './team.ts';
+export type * from './teams.ts';
 export type * from './trash.ts';
 export type * from './typing.ts';
 export type { DialOutcome, DoctorFacts } from './doctor-facts.ts';
@@ -87,6 +89,7 @@ export type Calls = RecordCalls &
   TeamCalls &
   AccessCalls &
   RelayCalls &
+  TeamsCalls &
   DeviceCalls &
   StatusCalls;
 
@@ -139,6 +142,8 @@ export type ApiEvent =
   | { readonly type: 'activity' }
   /** This device entered or left a team. */
   | { readonly type: 'team' }
+  /** A team of this device was added, removed, renamed, started or stopped. */
+  | { readonly type: 'teams' }
   /** The result of the `door` call changed: pairing started or stopped, or a request arrived or ended. */
   | { readonly type: 'door' }
   /** MessagePort only: the client fell behind and events were dropped. It must reload what it shows. */

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
 
 /** The window's only origin. */
 export const APP_SCHEME = 'app';
@@ -60,11 +61,21 @@ export function isExternalUrl(text: string): boolean {
   );
 }
 
-/** True for the app's main page, with any `#/route`. */
+/** True for the app's main page, with any team and any `#/route`. */
 export function isHomeUrl(text: string): boolean {
   if (!isAppUrl(text)) return false;
   const { pathname, search } = new URL(text);
-  return search === '' && (pathname === '/' || pathname === '/index.html');
+  return (search === '' || search === `?team=${teamIn(text)}`) && (pathname === '/' || pathname === '/index.html');
+}
+
+/** The team that the URL of a page or a file names. */
+export function teamIn(url: string): string {
+  const team = URL.canParse(url) ? new URL(url).searchParams.get('team') : null;
+  return isTeamId(team) ? team : FIRST_TEAM;
+}
+
+export function homeUrl(team: string, route: string): string {
+  return `${APP_ORIGIN}/${team === FIRST_TEAM ? '' : `?team=${team}`}${route}`;
 }
 
 function decodeOnce(text: string): string | null {

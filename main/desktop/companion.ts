@@ -8,11 +8,11 @@ import type { Launch } from './launch.ts';
 import { type NotificationText, notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
-import { MemberWatch } from './member-watch.ts';
+import { TeamWatches, type TeamWatchesParts } from './team-watches.ts';
 import { type DesktopSettings, SettingsFile } from './settings.ts';
 import { errorFacts, type ShellLog } from './log-file.ts';
 import { TrayIcon, hasTrayHost } from './tray.ts';
-import { type TrayAction, trayModel } from './tray-model.ts';
+import { type TrayAction, trayModelOfTeams } from './tray-model.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 import { translate } from '../shared/i18n/translator.ts';
@@ -28,8 +28,9 @@ export interface CompanionParts {
   readonly keychain: { readonly status: KeychainStatus };
   /** Folder of the tray's images. */
   readonly icons: string;
-  /** Shows the window. `null` keeps the current route. */
-  readonly onOpen: (route: string | null) => void;
+  /** Shows the window. `null` keeps the current route, and without `team` the current team stays. */
+  readonly onOpen: (route: string | null, team?: string) => void;
+  readonly connect: TeamWatchesParts['connect'];
   readonly onQuit: () => void;
   readonly onLanguageChange: () => void;
   /** Called when a setting changes or an action finishes. */
@@ -37,7 +38,7 @@ export interface CompanionParts {
 }
 
 export class Companion {
-  readonly watch: MemberWatch;
+  readonly watches: TeamWatches;
   readonly #parts: CompanionParts;
   readonly #settings: SettingsFile;
   readonly #shownNotifications: Notification[] = [];
@@ -48,12 +49,15 @@ export class Companion {
   constructor(parts: CompanionParts) {
     this.#parts = parts;
     this.#settings = new SettingsFile(join(parts.launch.dataDir, 'desktop.json'));
-    this.watch = new MemberWatch({
-      onFacts: () => this.#drawTray(),
-      onConflicts: (keys) => this.#notify(notificationText(keys, this.#settings.now.keyNames)),
-      onUnstored: (name) => this.#notify(unstoredText(name, this.#settings.now.keyNames)),
-      canNotify: () => this.#canNotify(),
-      onReminders: (reminders) => this.#notify(reminderText(reminders, this.#settings.now.keyNames)),
+    this.watches = new TeamWatches({
+      connect: parts.connect,
+      partsOf: (team) => ({
+        onFacts: () => this.#drawTray(),
+        onConflicts: (keys) => this.#notify(team, notificationText(keys, this.#settings.now.keyNames)),
+        onUnstored: (name) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames)),
+        canNotify: () => this.#canNotify(),
+        onReminders: (reminders) => this.#notify(team, reminderText(reminders, this.#settings.now.keyNames)),
+      }),
     });
   }
 
@@ -69,6 +73,20 @@ export class Companion {
     return this.#settings.now.language;
   }
 
+  /** The team that the window shows. */
+  get team(): string {
+    return this.#settings.now.team;
+  }
+
+  set team(team: string) {
+    if (team !== this.team) this.#change({ team });
+  }
+
+  setTeams(teams: Parameters<TeamWatches['setTeams']>[0]): void {
+    this.watches.setTeams(teams);
+    this.#drawTray();
+  }
+
   get hasUnsavedTyping(): boolean {
     return this.#hasUnsavedTyping;
   }
@@ -81,7 +99,7 @@ export class Companion {
   /** Creates the tray icon if the desktop has a tray. */
   async start(): Promise<void> {
     if (!(await hasTrayHost(process.platform))) return;
-    this.#tray = new TrayIcon(this.#parts.icons, (action) => this.#onTray(action));
+    this.#tray = new TrayIcon(this.#parts.icons, (action, team) => this.#onTray(action, team));
     this.#drawTray();
     this.#publishState();
   }
@@ -161,8 +179,8 @@ export class Companion {
       platform: process.platform,
       arch: process.arch,
       osRelease: release(),
-      status: await this.watch.rawStatus(),
-      doctor: await this.watch.rawDoctor(),
+      status: (await this.watches.of(this.team)?.rawStatus()) ?? null,
+      doctor: (await this.watches.of(this.team)?.rawDoctor()) ?? null,
       settings: this.#settings.now,
       memberArgs: this.#parts.launch.memberArgs,
       logLines: this.#parts.log.file.tail(LOG_TAIL_BYTES),
@@ -180,7 +198,7 @@ export class Companion {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
       if (Object.keys(settings).length > 0) this.#settings.change(settings);
-      if (settings.notifications === true) void this.watch.checkReminders();
+      if (settings.notifications === true) this.watches.checkReminders();
       this.#publishState('');
     } catch (error) {
       this.#failed(t.phrase('settingFailed'), error);
@@ -200,17 +218,20 @@ export class Companion {
 
   #drawTray(): void {
     try {
-      const facts = { ...this.watch.facts, hasUnsavedTyping: this.#hasUnsavedTyping };
-      this.#tray?.show(trayModel(facts, !this.#settings.now.notifications));
+      const teams = this.watches.facts.map(({ id, facts }) => ({
+        id,
+        facts: { ...facts, hasUnsavedTyping: this.#hasUnsavedTyping && id === this.team },
+      }));
+      this.#tray?.show(trayModelOfTeams(teams, !this.#settings.now.notifications));
     } catch (error) {
       this.#tray = null;
       this.#parts.log.write('warn', 'The tray took no icon.', errorFacts(error));
     }
   }
 
-  #onTray(action: TrayAction): void {
-    if (action === 'open') this.#parts.onOpen(null);
-    if (action === 'conflicts') this.#parts.onOpen('#/conflicts');
+  #onTray(action: TrayAction, team?: string): void {
+    if (action === 'open') this.#parts.onOpen(null, team);
+    if (action === 'conflicts') this.#parts.onOpen('#/conflicts', team);
     if (action === 'notifications') this.#change({ notifications: !this.#settings.now.notifications });
     if (action === 'quit') this.#parts.onQuit();
   }
@@ -219,10 +240,10 @@ export class Companion {
     return this.#settings.now.notifications && Notification.isSupported();
   }
 
-  #notify({ title, body, route }: NotificationText): void {
+  #notify(team: string, { title, body, route }: NotificationText): void {
     if (!this.#canNotify()) return;
-    const notification = new Notification({ title, body });
-    notification.on('click', () => this.#parts.onOpen(route));
+    const notification = new Notification({ title: this.watches.titled(team, title), body });
+    notification.on('click', () => this.#parts.onOpen(route, team));
     // On macOS, every notification of an unsigned app fails.
     notification.on('failed', (_event, reason) => this.#failed(t.phrase('notificationFailed'), reason));
     // An unreferenced notification is garbage-collected and loses its click handler.

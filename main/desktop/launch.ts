@@ -23,6 +23,8 @@ export interface Launch {
   readonly dataDir: string;
   readonly memberArgs: readonly string[];
   readonly link: DeepLink | null;
+  /** The name or id of the team to show. */
+  readonly team?: string;
   /** Start in the tray, if there is one. */
   readonly hidden: boolean;
   /** Arguments that select this data folder on a later start. Empty for the default folder. */
@@ -44,12 +46,14 @@ export function launchOf(argv: readonly string[], surroundings: LaunchEnvironmen
   const options = knownOptions(linkAt < 0 ? argv : argv.slice(0, linkAt));
   const asked = options.dataDir ?? surroundings.env['RINGLEAF_DATA_DIR'];
   const given = asked === undefined || asked === '' ? null : asked;
+  const team = options.team ?? surroundings.env['RINGLEAF_TEAM'];
   const usual = join(surroundings.appData, 'Ringleaf');
   const dataDir = resolve(given ?? usual);
   return {
     dataDir,
     memberArgs: ['--data-dir', dataDir, ...options.rest],
     link: deepLinkIn(argv),
+    ...(team !== undefined && team !== '' && { team }),
     hidden: argv.slice(0, linkAt < 0 ? argv.length : linkAt).includes(HIDDEN_SWITCH),
     dataDirArgs: dataDir === resolve(usual) ? [] : ['--data-dir', dataDir],
   };
@@ -61,19 +65,25 @@ export function relaunchArgs(argv: readonly string[], link: DeepLink | null): st
   return link === null ? kept : [...kept, linkOf(link)];
 }
 
-function knownOptions(argv: readonly string[]): { dataDir: string | undefined; rest: string[] } {
+function knownOptions(argv: readonly string[]): {
+  dataDir: string | undefined;
+  team: string | undefined;
+  rest: string[];
+} {
   const rest: string[] = [];
   let dataDir: string | undefined;
+  let team: string | undefined;
   for (let at = 0; at < argv.length; at += 1) {
     const [name = '', inline] = splitOption(argv[at] ?? '');
     if (FLAGS.has(name) && inline === undefined) rest.push(name);
-    if (name !== '--data-dir' && !WITH_VALUE.has(name)) continue;
+    if (name !== '--data-dir' && name !== '--team' && !WITH_VALUE.has(name)) continue;
     const value = inline ?? argv[(at += 1)];
     if (value === undefined) continue;
     if (name === '--data-dir') dataDir = value;
+    else if (name === '--team') team = value;
     else rest.push(name, value);
   }
-  return { dataDir, rest };
+  return { dataDir, team, rest };
 }
 
 function splitOption(argument: string): readonly [string, string?] {

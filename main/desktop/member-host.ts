@@ -6,11 +6,13 @@ import {
   type RestartEvent,
   type RestartState,
 } from './restart-policy.ts';
+import { parseTeams, type RunningTeam } from './team-watches.ts';
 
 /** Messages of the member process to its host. */
 export type MemberMessage =
   | KeychainRequest
   | { readonly type: 'ready' }
+  | { readonly type: 'teams'; readonly teams: readonly RunningTeam[] }
   /** The device key is encrypted, and the member is waiting for the passphrase. */
   | { readonly type: 'locked'; readonly wasWrong: boolean }
   | { readonly type: 'failed'; readonly exitCode: number; readonly message: string };
@@ -24,7 +26,7 @@ export interface MemberEvents {
 export interface MemberProcess<Port> {
   readonly askToStop: () => void;
   readonly kill: () => void;
-  readonly addClient: (port: Port) => void;
+  readonly addClient: (port: Port, team?: string) => void;
   readonly unlock: (passphrase: string) => void;
   readonly answer: (answer: KeychainResponse) => void;
 }
@@ -46,6 +48,8 @@ export interface MemberHostParts<Port> {
   /** Never rejects. May wait for the user to unlock the keychain. */
   readonly onKeychain: (ask: KeychainRequest) => Promise<KeychainResponse>;
   readonly onSafeMode: (reason: string) => void;
+  /** Called with the list of teams at the start, and whenever it changes. */
+  readonly onTeams?: (teams: readonly RunningTeam[]) => void;
 }
 
 const MESSAGE_CHARS_MAX = 2_000;
@@ -81,9 +85,9 @@ export class MemberHost<Port> {
   }
 
   /** Passes a client's port to the member. Returns `false` if the member is not serving; retry after `onReady`. */
-  addClient(port: Port): boolean {
+  addClient(port: Port, team?: string): boolean {
     if (!this.serving || this.#process === null) return false;
-    this.#process.addClient(port);
+    this.#process.addClient(port, team);
     return true;
   }
 
@@ -142,6 +146,7 @@ export class MemberHost<Port> {
     const message = memberMessageOf(raw);
     if (message === null) return;
     if (message.type === 'ready') this.#apply({ type: 'ready' });
+    else if (message.type === 'teams') this.#parts.onTeams?.(message.teams);
     else if (message.type === 'locked') this.#parts.onLocked(message.wasWrong);
     else if (message.type === 'keychain') void this.#askKeychain(message);
     else this.#apply({ type: 'failed', failure: message });
@@ -159,6 +164,10 @@ export class MemberHost<Port> {
 export function memberMessageOf(raw: unknown): MemberMessage | null {
   if (typeof raw !== 'object' || raw === null || !('type' in raw)) return null;
   if (raw.type === 'ready') return { type: 'ready' };
+  if (raw.type === 'teams') {
+    const teams = parseTeams('teams' in raw ? raw.teams : null);
+    return teams && { type: 'teams', teams };
+  }
   if (raw.type === 'locked') return { type: 'locked', wasWrong: 'wasWrong' in raw && raw.wasWrong === true };
   if (raw.type === 'keychain') return parseKeychainRequest(raw);
   if (raw.type !== 'failed') return null;

@@ -29,7 +29,7 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
     kill: () => {
       if (running) forceKill(child.pid);
     },
-    addClient: (port) => child.postMessage({ type: 'client' }, [port]),
+    addClient: (port, team) => child.postMessage({ type: 'client', team }, [port]),
     unlock: (passphrase) => {
       if (running) child.postMessage({ type: 'unlock', passphrase });
     },

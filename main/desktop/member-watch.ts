@@ -47,6 +47,7 @@ export interface MemberWatchParts {
 
 export class MemberWatch {
   readonly #parts: MemberWatchParts;
+  readonly #poll = setInterval(() => this.#refreshSoon(), POLL_MS).unref();
   #link: MemberLink | null = null;
   #phase: MemberPhase = 'starting';
   #status: ParsedStatus | null = null;
@@ -59,7 +60,6 @@ export class MemberWatch {
 
   constructor(parts: MemberWatchParts) {
     this.#parts = parts;
-    setInterval(() => this.#refreshSoon(), POLL_MS).unref();
   }
 
   get facts(): DesktopFacts {
@@ -87,6 +87,13 @@ export class MemberWatch {
     this.#phase = phase;
     this.#safeModeReason = safeModeReason;
     this.#publishFacts();
+  }
+
+  /** Call when the team was taken off the list. */
+  close(): void {
+    clearInterval(this.#poll);
+    clearTimeout(this.#notificationTimer);
+    this.detach('stopped');
   }
 
   onEvent(event: ApiEvent): void {

@@ -68,6 +68,9 @@ export default {
 
     trayOpen: 'Ringleaf öffnen',
     trayPause: 'Benachrichtigungen pausieren',
+    inTeam: '{ $team }: { $text }',
+    teamLocked: 'Wartet auf die Passphrase',
+    teamFailed: 'Konnte nicht starten',
     trayQuit: 'Beenden',
     trayConflicts: `{ $count ->
       [one] 1 Konflikt

@@ -69,6 +69,9 @@ export const t = translator('desktop', {
 
   trayOpen: 'Open Ringleaf',
   trayPause: 'Pause notifications',
+  inTeam: '{ $team }: { $text }',
+  teamLocked: 'Waits for its passphrase',
+  teamFailed: 'Could not start',
   trayQuit: 'Quit',
   trayConflicts: '{ $count } to merge',
   starting: 'Starting…',

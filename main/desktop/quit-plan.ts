@@ -105,8 +105,17 @@ export function quitAction(
   return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 
+/** Of several teams, returns one that delays every quit, or else one that delays a quit with a user present. */
+export function mostPressing(teams: readonly Waiting[]): Waiting | null {
+  const delaying = (visible: boolean): Waiting | undefined => teams.find((team) => !isDone({ visible }, team));
+  return delaying(false) ?? delaying(true) ?? teams[0] ?? null;
+}
+
 /** Waits for offline members only if a user is present who could switch a device on. */
-function isDone({ visible }: QuitRun, { underWay, isSafe, isReadOnly, hints, reachable }: Waiting): boolean {
+function isDone(
+  { visible }: Pick<QuitRun, 'visible'>,
+  { underWay, isSafe, isReadOnly, hints, reachable }: Waiting,
+): boolean {
   if (underWay > 0) return false;
   const nothingGoes = hints === 0 || !reachable;
   return isReadOnly || (nothingGoes && (isSafe || !visible));

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { readTextOrEmpty, writeAtomically } from './small-files.ts';
+import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
 /** The desktop app's settings, stored in `desktop.json` in the data folder. */
@@ -13,6 +14,8 @@ export interface DesktopSettings {
   readonly spelling: boolean;
   /** A copy of the window's choice, for the menus and pages that appear before the window loads. */
   readonly language: LanguageChoice;
+  /** The id of the team that the window showed last. */
+  readonly team: string;
 }
 
 export const SETTINGS_DEFAULT: DesktopSettings = {
@@ -21,6 +24,7 @@ export const SETTINGS_DEFAULT: DesktopSettings = {
   closeToTray: null,
   spelling: process.platform === 'darwin',
   language: 'system',
+  team: FIRST_TEAM,
 };
 
 const settingsSchema = v.object({
@@ -29,6 +33,7 @@ const settingsSchema = v.object({
   closeToTray: v.fallback(v.nullable(v.boolean()), SETTINGS_DEFAULT.closeToTray),
   spelling: v.fallback(v.boolean(), SETTINGS_DEFAULT.spelling),
   language: v.fallback(v.custom<LanguageChoice>(isLanguageChoice), SETTINGS_DEFAULT.language),
+  team: v.fallback(v.custom<string>(isTeamId), SETTINGS_DEFAULT.team),
 });
 
 /** An invalid file or field falls back to the defaults. */

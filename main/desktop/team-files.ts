@@ -3,16 +3,14 @@
  * videos. Only a few parts of a file are in memory at a time.
  */
 import type { FileLinkParts } from '../contract/desktop.ts';
-import { isAppUrl } from './app-files.ts';
+import { isAppUrl, teamIn } from './app-files.ts';
 import { t } from './messages.ts';
 
 /** Reads from `offset` to the end of that part of the file. */
-export type ReadPart = (params: {
-  readonly bucket: string;
-  readonly key: string;
-  readonly dot: string;
-  readonly offset: number;
-}) => Promise<Buffer>;
+export type ReadPart = (
+  params: { readonly bucket: string; readonly key: string; readonly dot: string; readonly offset: number },
+  team: string,
+) => Promise<Buffer>;
 
 interface Range {
   readonly start: number;
@@ -68,7 +66,7 @@ export class TeamFiles {
 
   #stream(url: string, file: FileLinkParts, range: Range): ReadableStream<Uint8Array> {
     const pieces = piecesOf(
-      (offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }),
+      (offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }, teamIn(url)),
       range,
     );
     return new ReadableStream<Uint8Array>(

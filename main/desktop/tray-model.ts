@@ -25,6 +25,11 @@ export interface DesktopFacts {
   readonly problem: string | null;
 }
 
+export interface TeamFacts {
+  readonly id: string;
+  readonly facts: DesktopFacts;
+}
+
 export const FACTS_UNKNOWN: DesktopFacts = {
   phase: 'starting',
   team: null,
@@ -45,7 +50,13 @@ export type TrayAction = 'open' | 'conflicts' | 'notifications' | 'quit';
 export type TrayItem =
   | { readonly kind: 'separator' }
   | { readonly kind: 'words'; readonly label: string }
-  | { readonly kind: 'action'; readonly action: TrayAction; readonly label: string; readonly checked?: boolean };
+  | {
+      readonly kind: 'action';
+      readonly action: TrayAction;
+      readonly label: string;
+      readonly checked?: boolean;
+      readonly team?: string;
+    };
 
 export interface TrayModel {
   readonly state: TrayState;
@@ -68,12 +79,43 @@ export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): Tr
       { kind: 'action', action: 'open', label: t('trayOpen') },
       ...conflicts,
       { kind: 'words', label: words },
-      { kind: 'separator' },
-      { kind: 'action', action: 'notifications', label: t('trayPause'), checked: pausedNotifications },
-      { kind: 'separator' },
-      { kind: 'action', action: 'quit', label: t('trayQuit') },
+      ...lastItems(pausedNotifications),
     ],
   };
+}
+
+/** With several teams, the icon shows the most urgent state, and the menu has a line for each team. */
+export function trayModelOfTeams(teams: readonly TeamFacts[], pausedNotifications: boolean): TrayModel {
+  if (teams.length <= 1) return trayModel(teams[0]?.facts ?? FACTS_UNKNOWN, pausedNotifications);
+  const line = ({ team }: DesktopFacts, text: string): string => (team === null ? text : t('inTeam', { team, text }));
+  const items = teams.flatMap(({ id: team, facts }): readonly TrayItem[] => {
+    const state = { kind: 'action', action: 'open', team, label: line(facts, stateText(facts)) } as const;
+    const label = line(facts, t('trayConflicts', { count: facts.conflicts }));
+    return facts.conflicts === 0 ? [state] : [state, { kind: 'action', action: 'conflicts', team, label }];
+  });
+  // The tooltip is short, so the teams that are not safe to close come first.
+  const isUnsafe = ({ facts }: TeamFacts): number => Number(facts.notSafe !== null || facts.problem !== null);
+  const lines = teams.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).map(({ facts }) => line(facts, stateText(facts)));
+  const states = teams.map(({ facts }) => trayState(facts));
+  return {
+    state: (['problem', 'conflicts', 'alone'] as const).find((state) => states.includes(state)) ?? 'fine',
+    tooltip: ['Ringleaf', ...lines].join('\n').slice(0, TOOLTIP_CHARS_MAX),
+    items: [
+      { kind: 'action', action: 'open', label: t('trayOpen') },
+      { kind: 'separator' },
+      ...items,
+      ...lastItems(pausedNotifications),
+    ],
+  };
+}
+
+function lastItems(pausedNotifications: boolean): readonly TrayItem[] {
+  return [
+    { kind: 'separator' },
+    { kind: 'action', action: 'notifications', label: t('trayPause'), checked: pausedNotifications },
+    { kind: 'separator' },
+    { kind: 'action', action: 'quit', label: t('trayQuit') },
+  ];
 }
 
 /** Problems take precedence over conflicts, and conflicts over isolation. */

@@ -7,12 +7,12 @@ import type { TrayAction, TrayItem, TrayModel } from './tray-model.ts';
 /** The tray icon. It is created on the first `show` and updated only when the model changes. */
 export class TrayIcon {
   readonly #folder: string;
-  readonly #onAction: (action: TrayAction) => void;
+  readonly #onAction: (action: TrayAction, team?: string) => void;
   #tray: Tray | null = null;
   #shown = '';
 
   /** @param folder Contains `fine.png`, `conflicts.png` and so on, and their `@2x` variants. */
-  constructor(folder: string, onAction: (action: TrayAction) => void) {
+  constructor(folder: string, onAction: (action: TrayAction, team?: string) => void) {
     this.#folder = folder;
     this.#onAction = onAction;
   }
@@ -36,7 +36,7 @@ export class TrayIcon {
     // A single `&` would mark an access key.
     const label = item.label.replaceAll('&', '&&');
     if (item.kind === 'words') return { label, enabled: false };
-    const click = (): void => this.#onAction(item.action);
+    const click = (): void => this.#onAction(item.action, item.team);
     return item.checked === undefined ? { label, click } : { label, click, type: 'checkbox', checked: item.checked };
   }
 }

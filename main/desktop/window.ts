@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { BrowserWindow, nativeImage, screen } from 'electron';
-import { APP_ORIGIN, isHomeUrl } from './app-files.ts';
+import { homeUrl, isHomeUrl } from './app-files.ts';
 import { SAFE_MODE_URL, UNLOCK_URL } from './pages.ts';
 import { readTextOrEmpty, writeAtomically } from './small-files.ts';
 import { WINDOW_DEFAULT, WINDOW_HEIGHT_MIN, WINDOW_WIDTH_MIN, windowStateOf, windowStateText } from './window-state.ts';
@@ -60,8 +60,8 @@ function showWhenReady(window: BrowserWindow): void {
 }
 
 /** Changing only the fragment does not reload the page, so drafts survive. */
-export function showHome(window: BrowserWindow, route = ''): void {
-  load(window, `${APP_ORIGIN}/${route}`);
+export function showHome(window: BrowserWindow, team: string, route: string): void {
+  load(window, homeUrl(team, route));
 }
 
 export function showSafeMode(window: BrowserWindow): void {

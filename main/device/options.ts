@@ -15,6 +15,7 @@ import { isPersonName } from '../../p2p/index.ts';
 import { tcpMultiaddr } from '../formats/dial-address.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
+import { chosenTeamDir } from './team-list.ts';
 import { StartError } from '../engine/start-error.ts';
 
 export interface StartOptions {
@@ -51,6 +52,7 @@ type Env = Readonly<Record<string, string | undefined>>;
 
 const TEXT_OPTIONS = [
   'data-dir',
+  'team',
   'name',
   'person',
   'create-team',
@@ -85,7 +87,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
 
   const listen = list('listen');
   const options: StartOptions = {
-    dataDir: dataDirOf(text('data-dir'), env),
+    dataDir: toTeamDir(dataDirOf(text('data-dir'), env), text('team')),
     name: toTitle('name', text('name') ?? (hostname() || 'this device'), MEMBER_NAME_BYTES_MAX),
     isNamed: text('name') !== undefined,
     person: toPerson(text('person')),
@@ -110,6 +112,35 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     throw new StartError(1, '--create-team and --join exclude each other');
   }
   return options;
+}
+
+/**
+ * The options of a further team in the same process. It inherits the device's name, place and network interfaces, and
+ * takes its own ports.
+ */
+export function furtherOptions(lead: StartOptions, dataDir: string): StartOptions {
+  const { name, isNamed, mdns, dht, zone, machine, http, phones } = lead;
+  return {
+    ...parseStartOptions([], {}),
+    dataDir,
+    name,
+    isNamed,
+    mdns,
+    dht,
+    zone,
+    machine,
+    listen: [...new Set(lead.listen.map((address) => address.replace(/\d+$/, '0')))],
+    http: http && { ...http, port: 0 },
+    phones: phones && { ...phones, port: 0 },
+  };
+}
+
+function toTeamDir(dataDir: string, team: string | undefined): string {
+  try {
+    return team === undefined ? dataDir : chosenTeamDir(dataDir, team);
+  } catch (error) {
+    throw new StartError(1, error instanceof Error ? error.message : String(error));
+  }
 }
 
 interface Given {

@@ -31,6 +31,7 @@ export interface ListedKey {
 export interface Version {
   readonly contentType: string;
   readonly writtenAt: number;
+  readonly size: number;
   /** A large file is a stream. Returns `undefined` if its parts are on offline devices. */
   open(): Promise<Content | undefined>;
 }
@@ -51,6 +52,10 @@ export interface ExportSource {
 export interface Team {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read'>;
+}
+
+export function isOneOffline(engine: Engine): boolean {
+  return engine.members().some(({ record, liveness }) => record.status === 'up' && liveness !== 'alive');
 }
 
 /** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */
@@ -85,10 +90,11 @@ export class TeamSource implements ExportSource {
     return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isOwnBucket(bucket)).sort();
   }
 
-  async *list(bucket: string): AsyncGenerator<ListedKey, void> {
+  async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
     const listed = new Map<string, ListedKey>();
     const keys = everyKey(this.#team.engine, {
       bucket,
+      prefix,
       withDeleted: false,
       acceptsStale: this.#isReachable,
       requiresAllOwners: false,
@@ -116,8 +122,16 @@ export class TeamSource implements ExportSource {
       .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
         if (value === undefined) return [];
         const file = decodeManifest(value, contentType);
-        if (file === undefined) return [{ contentType, writtenAt, open: () => Promise.resolve(value) }];
-        return [{ contentType: file.contentType, writtenAt, open: () => this.#orOffline(() => this.#open(file)) }];
+        if (file === undefined)
+          return [{ contentType, writtenAt, size: value.length, open: () => Promise.resolve(value) }];
+        return [
+          {
+            contentType: file.contentType,
+            writtenAt,
+            size: file.size,
+            open: () => this.#orOffline(() => this.#open(file)),
+          },
+        ];
       });
   }
 
@@ -150,10 +164,8 @@ export class TeamSource implements ExportSource {
   async #open(file: Manifest): Promise<Content> {
     const { engine, files } = this.#team;
     if (file.size <= VALUE_BYTES_MAX) return buffer(files.read(file));
-    const isOneOffline = engine
-      .members()
-      .some(({ record, liveness }) => record.status === 'up' && liveness !== 'alive');
-    if (this.#isReachable && isOneOffline) for await (const _ of files.read(file)) this.#signal.throwIfAborted();
+    if (this.#isReachable && isOneOffline(engine))
+      for await (const _ of files.read(file)) this.#signal.throwIfAborted();
     return files.read(file);
   }
 

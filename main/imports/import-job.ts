@@ -15,6 +15,7 @@ import { Journal } from './journal.ts';
 import { Plan } from './plan.ts';
 import type { ImportTeam, Pass } from './ports.ts';
 import { readInWorker } from './read-thread.ts';
+import type { Item } from './reader.ts';
 import { saveRecord, type ImportRecord } from './record.ts';
 import { isRunning } from './report.ts';
 import { runPlan } from './run.ts';
@@ -39,6 +40,7 @@ export class ImportJob {
   readonly #uploaded: Scratch;
   readonly #planFolder: string;
   readonly #paths: readonly string[] | undefined;
+  readonly #items: AsyncIterable<Item> | undefined;
   readonly #uploads = new Map<string, Upload>();
   readonly #waiters = new Set<() => void>();
   #record: ImportRecord;
@@ -47,7 +49,14 @@ export class ImportJob {
   readonly #queue = new SerialQueue();
   #abort = new AbortController();
 
-  constructor(team: ImportTeam, folder: string, record: ImportRecord, paths?: readonly string[]) {
+  constructor(
+    team: ImportTeam,
+    folder: string,
+    record: ImportRecord,
+    paths?: readonly string[],
+    items?: AsyncIterable<Item>,
+  ) {
+    this.#items = items;
     [this.#team, this.#folder, this.#record, this.#paths] = [team, folder, record, paths];
     this.#uploaded = new Scratch(join(folder, SCRATCH, 'uploads'));
     this.#planFolder = join(folder, SCRATCH, 'plan');
@@ -61,6 +70,10 @@ export class ImportJob {
 
   get startedAt(): number {
     return this.#record.startedAt;
+  }
+
+  get isCopy(): boolean {
+    return this.#record.isCopy === true;
   }
 
   /** Whether the import may have written anything. */
@@ -204,14 +217,23 @@ export class ImportJob {
     this.#hasPlan = false;
     await this.#delete(this.#planFolder);
     const job = { given, folder: this.#planFolder, bucket, prefix };
-    const summary = await readInWorker(job, { signal, onSteps: (done) => this.#set({ done }) });
+    const options = { signal, onSteps: (done: number) => this.#set({ done }) };
+    const summary = await (this.#items === undefined
+      ? readInWorker(job, options)
+      : (await import('./plan-writer.ts')).planOfItems(this.#items, job, options));
     this.#hasPlan = true;
     this.#set({ ...summary, done: 0 });
   }
 
   #runPlan(signal: AbortSignal, dryRun: boolean): Promise<void> {
     const { makesFolders } = this.#record;
-    return runPlan({ ...this.#pass(signal), plan: new Plan(this.#planFolder), dryRun, makesFolders });
+    return runPlan({
+      ...this.#pass(signal),
+      plan: new Plan(this.#planFolder),
+      dryRun,
+      makesFolders,
+      keepsExisting: this.isCopy,
+    });
   }
 
   async #write(signal: AbortSignal): Promise<void> {

@@ -7,6 +7,7 @@ import type { FileImport } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
 import { asFolder, ImportJob } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
+import type { Item } from './reader.ts';
 import { loadRecord } from './record.ts';
 import { isRunning } from './report.ts';
 import { NO_TALLY } from './tally.ts';
@@ -16,6 +17,8 @@ export interface NewImport {
   readonly prefix?: string;
   /** Absolute paths. Without them, the files are uploaded. */
   readonly paths?: readonly string[];
+  /** Items from another team of this device, instead of files. */
+  readonly items?: AsyncIterable<Item>;
   /** Uses the offline fallback. */
   readonly fallback?: boolean;
   /** Gives new buckets the settings of a folder that was made in a window. */
@@ -26,10 +29,10 @@ export const ID_DIGITS = 16;
 /** Each import that reads has a worker. */
 const RUNNING_MAX = 4;
 /** The number of imports that wait for their client, and of those that can be undone. The oldest give way. */
-const KEPT_MAX = 20;
+export const KEPT_MAX = 20;
 /** An unused plan is deleted after this long. */
 const IDLE_MS = 3_600_000;
-const UNDO_MS = 7 * 24 * 3_600_000;
+export const UNDO_MS = 7 * 24 * 3_600_000;
 const SWEEP_MS = 10 * 60_000;
 
 export class Imports {
@@ -57,7 +60,7 @@ export class Imports {
   }
 
   /** @throws ApiError `OVERLOADED`. */
-  create({ bucket, prefix = '', paths, fallback = false, makesFolders = false }: NewImport): ImportJob {
+  create({ bucket, prefix = '', paths, items, fallback = false, makesFolders = false }: NewImport): ImportJob {
     this.checkRoom();
     this.#sweep();
     const id = randomBytes(ID_DIGITS / 2).toString('hex');
@@ -65,7 +68,13 @@ export class Imports {
     const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
     const info: FileImport = { id, bucket, prefix: asFolder(prefix), state: 'open', ...found, ...NO_TALLY };
     const record = { format: 1, team: this.#team.id, startedAt: Date.now(), fallback, makesFolders, info } as const;
-    const job = new ImportJob(this.#team, join(this.#root, id), record, paths);
+    const job = new ImportJob(
+      this.#team,
+      join(this.#root, id),
+      { ...record, ...(items && { isCopy: true }) },
+      paths,
+      items,
+    );
     this.#jobs.set(id, job);
     return job;
   }
@@ -83,8 +92,14 @@ export class Imports {
     return job;
   }
 
+  find(id: string): ImportJob | undefined {
+    return this.#jobs.get(id);
+  }
+
   list(): readonly FileImport[] {
-    return this.#newestFirst().map(({ info }) => info);
+    return this.#newestFirst()
+      .filter(({ isCopy }) => !isCopy)
+      .map(({ info }) => info);
   }
 
   /** Stops an import, and forgets it if it has not begun to write. */

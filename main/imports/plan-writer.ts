@@ -1,4 +1,4 @@
-/** Checks the items of a reader and writes them as a plan. Runs in the worker. */
+/** Checks the items of a reader and writes them as a plan. For files, it runs in the worker. */
 import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
@@ -12,14 +12,36 @@ import { FILE_BYTES_MAX, isFileType } from '../formats/manifest.ts';
 import { isOwnBucket, toBucket, toKey } from '../formats/names.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
+import type { ReadJob, ReadOptions } from './read-thread.ts';
 import type { Item, ReadContext, TableItem, ValueItem } from './reader.ts';
-import { syncFile, type Scratch } from './scratch.ts';
+import { Scratch, syncFile } from './scratch.ts';
 import { ArchiveError } from './sources/archives.ts';
 import { diskEntry, streamed, type FileEntry } from './sources/entry.ts';
 
 /** The number of left-out things that are named for each reason. */
 const NAMED_MAX = 100;
 const NAME_CHARS_MAX = 1_024;
+
+/** Writes the plan of items that need no parsing, in the member's own thread. */
+export async function planOfItems(
+  items: AsyncIterable<Item>,
+  { folder, bucket, prefix }: Omit<ReadJob, 'given'>,
+  { signal, onSteps }: ReadOptions,
+): Promise<PlanSummary> {
+  const scratch = new Scratch(folder);
+  await scratch.create();
+  const writer: PlanWriter = new PlanWriter(scratch, { bucket, prefix }, () => {
+    signal.throwIfAborted();
+    onSteps(writer.steps);
+  });
+  try {
+    for await (const item of items) await writer.add(item);
+  } catch (error) {
+    writer.close();
+    throw error;
+  }
+  return writer.finish('ringleaf');
+}
 
 export class PlanWriter {
   readonly #scratch: Scratch;
@@ -61,9 +83,13 @@ export class PlanWriter {
     if (count <= NAMED_MAX) this.#leftOut.push({ name: name.slice(0, NAME_CHARS_MAX), reason });
   }
 
+  close(): void {
+    for (const fd of [this.#plan, this.#content]) closeSync(fd);
+  }
+
   async finish(app: ImportApp): Promise<PlanSummary> {
     ftruncateSync(this.#content, this.#contentBytes);
-    for (const fd of [this.#plan, this.#content]) closeSync(fd);
+    this.close();
     await this.#scratch.keepOnly(this.#needed, this.#onProgress);
     // A run that continues after a power failure reads these files. The user's own files are never opened for writing.
     for (const path of this.#needed) {

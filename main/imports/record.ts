@@ -12,6 +12,8 @@ export interface ImportRecord {
   readonly startedAt: number;
   readonly fallback: boolean;
   readonly makesFolders: boolean;
+  /** A copy from another team of this device. It overwrites nothing, and that team lists it. */
+  readonly isCopy?: true;
   readonly info: FileImport;
 }
 

@@ -31,6 +31,6 @@ export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
   };
 }
 
-function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
+export function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
   return rest;
 }

@@ -16,6 +16,7 @@ import type { EncodedManifest } from '../files/uploads.ts';
 import { Ids } from '../ids/ids.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import { t } from '../shared/messages/imports.ts';
+import { t as teams } from '../shared/messages/teams.ts';
 import { dotsOf, hashOfVersion, isImported, writeIdOf, type JournalEntry, type WriteEntry } from './journal.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import { keysOf, type Pass } from './ports.ts';
@@ -28,6 +29,8 @@ export interface RunOptions extends Pass {
   readonly dryRun: boolean;
   /** Gives new buckets the settings of a folder that was made in a window. */
   readonly makesFolders: boolean;
+  /** A key with another value fails with `KEY_EXISTS`. */
+  readonly keepsExisting?: boolean;
 }
 
 interface Write {
@@ -147,7 +150,7 @@ class Run {
   }
 
   async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {
-    const { plan, signal, dryRun } = this.#options;
+    const { plan, signal, dryRun, keepsExisting = false } = this.#options;
     const { at, bucket, key, isSibling = false } = step;
     const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
     const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
@@ -156,6 +159,7 @@ class Run {
     const live = withValues(siblings);
     const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
     for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
+    if (keepsExisting && live.length > 0) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
     // An import does not roll an edit back to a value that the key had before.
     if (!live.every(isImported))
       for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))

@@ -8,7 +8,7 @@ interface Imported {
   readonly size: number;
   /** `undefined` for a large file. */
   readonly bytes: Buffer | undefined;
-  readonly chunks: () => AsyncIterable<Buffer>;
+  readonly chunks: () => AsyncIterable<Uint8Array>;
 }
 
 export async function isSameContent(
@@ -21,7 +21,10 @@ export async function isSameContent(
   return manifest.size === size && matchesParts(bytes === undefined ? chunks() : [bytes], manifest);
 }
 
-async function matchesParts(chunks: AsyncIterable<Buffer> | Iterable<Buffer>, { parts }: Manifest): Promise<boolean> {
+async function matchesParts(
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  { parts }: Manifest,
+): Promise<boolean> {
   let [index, filled, hash] = [0, 0, createHash('sha256')];
   for await (const chunk of chunks)
     for (let at = 0; at < chunk.length;) {

@@ -68,7 +68,11 @@ async function remove({ ports: { keys }, job, isResumed }: StepContext, name: Ke
 }
 
 /** Restores the given versions, so that an open conflict returns whole. Without them, it restores the last one. */
-async function undelete({ ports, isResumed }: StepContext, name: KeyName, dots: readonly string[]): Promise<void> {
+export async function undelete(
+  { ports, isResumed }: Pick<StepContext, 'ports' | 'isResumed'>,
+  name: KeyName,
+  dots: readonly string[],
+): Promise<void> {
   const { keys } = ports;
   const history = await keys.history(name);
   const { siblings, context } = history;

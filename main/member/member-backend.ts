@@ -42,6 +42,7 @@ import { peerWarnings } from '../device/peer-address.ts';
 import type { ArchivedStores } from '../backup/archive.ts';
 import { DailyBackups } from '../backup/daily/daily-backups.ts';
 import { removedPhrase } from '../team/membership.ts';
+import type { Teams } from '../teams/calls.ts';
 import { TeamLifecycle } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -59,9 +60,13 @@ export interface BackendInit {
   readonly keychain: Keychain | undefined;
   readonly version: string;
   readonly log: Log;
+  /** `undefined` for a member that was started outside a `MemberGroup`. */
+  readonly teams: Teams | undefined;
 }
 
 export interface MemberBackend extends Backend {
+  /** @throws ApiError `NO_TEAM`, also after this device was removed. */
+  readonly activeSession: TeamSession;
   /** Records the address of the HTTP server. */
   servesAt(http: string): void;
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
@@ -158,6 +163,16 @@ class LocalBackend implements MemberBackend {
   /** @throws ApiError `NO_TEAM`. */
   get session(): TeamSession {
     return this.#stay.present;
+  }
+
+  get activeSession(): TeamSession {
+    return this.#stay.activeSession;
+  }
+
+  get teams(): Teams {
+    if (this.#init.teams === undefined)
+      throw new ApiError('TEAM_UNAVAILABLE', 'This member runs without a list of teams.');
+    return this.#init.teams;
   }
 
   get memberId(): string {

@@ -11,6 +11,8 @@ import { createDispatch, type Dispatch } from '../api/dispatch.ts';
 import { socketGuard, tcpGuard } from '../api/http/guard.ts';
 import { startHttp, type HttpServer } from '../api/http/http-server.ts';
 import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
+import type { WindowTeams } from '../api/team-dispatch.ts';
+import { FIRST_TEAM } from '../device/team-list.ts';
 import { explainFolderError } from '../status/folder.ts';
 import { OwnPhones } from '../api/phone/own-phones.ts';
 import {
@@ -53,6 +55,7 @@ export interface Member {
   /** The current values. `listen` is empty until the member is online. */
   readonly ready: ReadyLine;
   readonly dispatch: Dispatch;
+  readonly backend: MemberBackend;
   /** Resolves when the network has started. A rejection is fatal for the member. */
   readonly online: Promise<void>;
   /** Shuts down cleanly. Repeated calls return the same promise. */
@@ -69,6 +72,7 @@ export async function startMember(
   log: Log,
   asking: KeySources,
   parts: Parts = realParts,
+  teams?: WindowTeams,
 ): Promise<Member> {
   const { dataDir } = options;
   await makeDataDir(dataDir).catch(async (error: unknown) => {
@@ -107,6 +111,7 @@ export async function startMember(
       keychain: asking.keychain,
       log,
       version: packageVersion(),
+      teams: teams?.all.teamsFor(teams.id),
     });
     opened.push(() => desk.stop());
     for (const warning of peerWarnings(options.peers)) log('warn', warning);
@@ -114,7 +119,7 @@ export async function startMember(
     const dispatch = createDispatch(desk);
     const token = await httpToken(dataDir);
     const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openEndpoints({ options, dispatch, backend: desk, serveFile, token, log, opened });
+    const http = await openEndpoints({ options, dispatch, backend: desk, serveFile, token, log, opened, teams });
     opened.push(() => phones.stop());
     await phones.begin({ dispatch, serveFile, teamId: () => desk.team()?.teamId });
     const url = http?.address ?? null;
@@ -125,7 +130,10 @@ export async function startMember(
       memberId: desk.memberId,
       teamId: desk.team()?.teamId ?? null,
       http: url,
-      ui: url === null ? null : `${url}/?token=${token}`,
+      ui:
+        url === null
+          ? null
+          : `${url}/?token=${token}${teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`}`,
       listen: desk.listen(),
       dataDir,
     });
@@ -137,6 +145,7 @@ export async function startMember(
         return ready();
       },
       dispatch,
+      backend: desk,
       online,
       stop: () => (stopping ??= closeAll()),
     };
@@ -204,6 +213,7 @@ interface EndpointsInit {
   readonly token: string;
   readonly log: Log;
   readonly opened: (() => Promise<void>)[];
+  readonly teams: WindowTeams | undefined;
 }
 
 /** Opens the socket for the command line, and HTTP over TCP if configured. */
@@ -215,11 +225,13 @@ async function openEndpoints({
   token,
   log,
   opened,
+  teams,
 }: EndpointsInit): Promise<HttpServer | undefined> {
   const shared = {
     dispatch,
     backend,
     serveFile,
+    teams,
     onUnexpected: (error: unknown) => log('error', 'A call failed.', { err: error }),
   };
   const path = socketPath(options.dataDir);

@@ -1,10 +1,10 @@
-/** `ringleaf start`: runs a member in the foreground until it receives a signal. */
+/** `ringleaf start`: runs the members of this device's teams in the foreground until it receives a signal. */
 import './older-node.ts';
 import { spawn } from 'node:child_process';
 import { openLog } from '../engine/log.ts';
 import type { Parts } from '../engine/engine.ts';
 import { tuneHeap } from './heap.ts';
-import { startMember } from './member.ts';
+import { MemberGroup } from './member-group.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts';
 import { parseStartOptions, type StartOptions } from '../device/options.ts';
 import { realParts } from './parts.ts';
@@ -28,26 +28,31 @@ export async function start(
   const alive = setInterval(() => undefined, DAY_MS);
   try {
     const options = withHttpForOpen(parseStartOptions(argv, env));
+    const given = takePassphrase(env);
     const ask = askGiven(
-      takePassphrase(env),
+      given,
       askAtTerminal(process.stdin, (text) => process.stderr.write(text)),
     );
     const stopped = stopAsked.then(() =>
       Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),
     );
     stopped.catch(() => undefined);
-    const asking = { passphrase: (wasWrong: boolean) => Promise.race([ask(wasWrong), stopped]), keychain: undefined };
-    const member = await startMember(options, log, asking, parts);
-    await member.online.catch(async (error: unknown) => {
-      await member.stop();
-      throw error;
-    });
+    const group = new MemberGroup({ options, log, keychain: undefined, parts });
+    const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given);
+    await lead
+      .then(({ online }) => online)
+      .catch(async (error: unknown) => {
+        await group.stop();
+        throw error;
+      });
+    await Promise.race([group.settled(), stopAsked]);
+    const member = await lead;
     tuneHeap();
     process.stdout.write(`${JSON.stringify(member.ready)}\n`);
     if (options.open && member.ready.ui !== null) openBrowser(member.ready.ui);
     await stopAsked;
     setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
-    await member.stop();
+    await group.stop();
     return 0;
   } catch (error) {
     process.stderr.write(`ringleaf: ${error instanceof Error ? error.message : String(error)}\n`);

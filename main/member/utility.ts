@@ -1,9 +1,12 @@
-/** Runs the member as an Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
+/** Runs the members of all teams as one Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
 import { openSession } from '../api/socket/frames.ts';
 import { KeychainProxy } from '../device/keychain-proxy.ts';
 import { openLog } from '../engine/log.ts';
 import { tuneHeap } from './heap.ts';
-import { startMember, type Member } from './member.ts';
+import { MemberGroup } from './member-group.ts';
+import { offer } from './team-slot.ts';
+import { teamSession } from '../api/team-dispatch.ts';
+import { FIRST_TEAM } from '../device/team-list.ts';
 import { parseStartOptions } from '../device/options.ts';
 import { askGiven, takePassphrase } from '../device/passphrase.ts';
 import { PassphrasePrompt } from '../device/passphrase-prompt.ts';
@@ -48,17 +51,31 @@ async function main(): Promise<void> {
   }
   const person = new PassphrasePrompt((message) => parent.postMessage(message));
   const keychain = new KeychainProxy((message) => parent.postMessage(message));
-  const passphrase = askGiven(takePassphrase(process.env), (wasWrong) => person.ask(wasWrong));
-  const running = startMember(parseOptions(parent), log, { passphrase, keychain });
+  const given = takePassphrase(process.env);
+  const group = new MemberGroup({ options: parseOptions(parent), log, keychain });
+  // With several teams, the window shows which of them are locked or have failed, and the others keep running.
+  const isAlone = group.teams.length === 1;
+  const running = group.start(isAlone ? askGiven(given, (wasWrong) => person.ask(wasWrong)) : offer(given), given);
+  const publishTeams = (): void =>
+    parent.postMessage({ type: 'teams', teams: group.teams.map(({ id, name, state }) => ({ id, name, state })) });
+  group.onChange(publishTeams);
+  publishTeams();
   parent.on('message', ({ data, ports }) => {
     if (typeof data !== 'object' || data === null || !('type' in data)) return;
     person.receive(data);
     keychain.receive(data);
-    if (data.type === 'stop') void stop(running);
+    if (data.type === 'stop') void stop(group);
     if (data.type !== 'client') return;
-    for (const port of ports) void running.then((member) => serve(member, port)).catch(() => undefined);
+    const team = 'team' in data && typeof data.team === 'string' ? data.team : FIRST_TEAM;
+    for (const port of ports) serve(group, team, port);
   });
-  exitWithParent(running);
+  exitWithParent(group);
+  if (!isAlone) {
+    running.catch((error: unknown) => log('warn', 'The first team is not open.', { err: error }));
+    parent.postMessage({ type: 'ready', pid: process.pid });
+    await group.settled();
+    return tuneHeap();
+  }
   try {
     const member = await running;
     const { event: type, ...ready } = member.ready;
@@ -73,15 +90,16 @@ async function main(): Promise<void> {
 
 function parseOptions(parent: ParentPort): ReturnType<typeof parseStartOptions> {
   try {
-    return parseStartOptions(process.argv.slice(2), process.env);
+    // In the desktop app, the chosen team is only the one that the window shows.
+    return parseStartOptions(process.argv.slice(2), { ...process.env, RINGLEAF_TEAM: undefined });
   } catch (error) {
     return fail(parent, error);
   }
 }
 
-function serve(member: Member, port: ClientPort): void {
+function serve(group: MemberGroup, team: string, port: ClientPort): void {
   const session = openSession(
-    member.dispatch,
+    teamSession(group, team),
     (frame) => port.postMessage(frame),
     (error) => log('error', 'A call failed.', { err: error }),
     EVENTS_UNTAKEN_MAX,
@@ -99,17 +117,17 @@ function fail(parent: ParentPort, error: unknown): never {
   process.exit(exitCode);
 }
 
-async function stop(running: Promise<Member>): Promise<void> {
+async function stop(group: MemberGroup): Promise<void> {
   setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
-  await running.then((member) => member.stop()).catch(() => undefined);
+  await group.stop().catch(() => undefined);
   process.exit(0);
 }
 
 /** A killed parent sends no message, so detect it by the change of the parent's pid. */
-function exitWithParent(running: Promise<Member>): void {
+function exitWithParent(group: MemberGroup): void {
   const parentPid = process.ppid;
   setInterval(() => {
-    if (process.ppid !== parentPid) void stop(running);
+    if (process.ppid !== parentPid) void stop(group);
   }, ORPHAN_CHECK_MS).unref();
 }
 

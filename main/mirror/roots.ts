@@ -2,6 +2,7 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { ApiError } from '../contract/api-error.ts';
+import { allDataDirs } from '../device/team-list.ts';
 import { contains } from '../disk/paths.ts';
 import { t } from '../shared/messages/mirror.ts';
 
@@ -17,10 +18,11 @@ export async function resolveRoot(dir: string): Promise<string> {
   return root;
 }
 
-/** @throws ApiError `BAD_REQUEST` if the root contains the data folder or another root, or is inside one. */
+/** @throws ApiError `BAD_REQUEST` if the root contains a data folder or another root, or is inside one. */
 export async function requireApart(root: string, dataDir: string, others: readonly string[]): Promise<void> {
   const overlaps = (other: string): boolean => contains(root, other) || contains(other, root);
-  if (overlaps(await realpath(dataDir))) throw new ApiError('BAD_REQUEST', t.phrase('dataFolder'));
+  const dataDirs = await Promise.all(allDataDirs(dataDir).map((dir) => realpath(dir).catch(() => dir)));
+  if (dataDirs.some(overlaps)) throw new ApiError('BAD_REQUEST', t.phrase('dataFolder'));
   const dir = others.find(overlaps);
   if (dir !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('overlaps', { dir }));
 }

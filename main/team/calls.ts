@@ -83,7 +83,7 @@ const INVITE_EXPIRES_S_DEFAULT = 24 * 3_600;
 const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
-const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
+export const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
 const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
 const partitions = v.pipe(
   v.number(),

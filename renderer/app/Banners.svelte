@@ -8,6 +8,7 @@
   import { translated } from '../../main/shared/phrases.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { writerAt, writerText } from '../client/writer.ts';
+  import { perTeam } from '../client/preconnect.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { newerRelease } from '../features/team/updates.ts';
   import { messageOf } from '../client/client.ts';
@@ -27,7 +28,7 @@
   const closedEntries = getClosedEntries();
   const everywhere = getEverywhere();
   const mayMirror = $derived(!app.isPhone && Boolean(app.status?.team));
-  const DISMISSED_UPDATE = 'ringleaf.update-put-away';
+  const DISMISSED_UPDATE = perTeam('ringleaf.update-put-away');
   let dismissedRelease = $state(window.localStorage.getItem(DISMISSED_UPDATE));
   const newer = $derived(app.status === null ? null : newerRelease(app.members, app.status.version));
 
@@ -36,7 +37,7 @@
     window.localStorage.setItem(DISMISSED_UPDATE, release);
   }
   /** Prefix of the localStorage keys that mark an archived store's banner as dismissed. */
-  const DISMISSED_ARCHIVE = 'ringleaf.set-aside-left:';
+  const DISMISSED_ARCHIVE = `${perTeam('ringleaf.set-aside-left')}:`;
   let dismissedArchives = $state.raw<readonly string[]>([]);
   const archive = $derived(
     app.status?.setAside?.find(

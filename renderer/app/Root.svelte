@@ -29,6 +29,8 @@
   const welcome = () => import('../features/team/WelcomeView.svelte');
   const firstSync = () => import('../features/team/FirstSyncView.svelte');
   const joinLink = () => import('../features/team/JoinLinkDialog.svelte');
+  const switcher = () => import('../features/teams/TeamSwitcher.svelte');
+  const teamDown = () => import('../features/teams/TeamDownView.svelte');
   const title = $derived(
     app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );
@@ -39,10 +41,19 @@
   <title>{conflictCount === '' ? '' : `(${conflictCount}) `}{title}</title>
 </svelte:head>
 
-{#snippet banners()}<Banners />{/snippet}
+{#snippet banners()}
+  <Banners />
+  {#if !app.isPhone}{#await switcher().catch(() => null) then teams}{#if teams}<teams.default
+          onPage
+        />{/if}{/await}{/if}
+{/snippet}
 
 {#if app.connection === 'refused'}
   <NotLetIn />
+{:else if app.isTeamDown}
+  <Later load={teamDown}>
+    {#snippet children(TeamDownView)}<TeamDownView />{/snippet}
+  </Later>
 {:else if app.status === null}
   <Starting />
 {:else if app.status.team === null}

@@ -48,6 +48,7 @@
   /** These dialogs are rarely opened, so they load lazily. */
   const moving = () => import('../features/folders/MoveDialog.svelte');
   const deleting = () => import('../features/folders/DeleteItemsDialog.svelte');
+  const toTeam = () => import('../features/teams/CopyDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
   const importing = () => import('../features/transfer/imports/ImportDialog.svelte');
   const importBar = () => import('../features/transfer/imports/ImportBar.svelte');
@@ -83,7 +84,7 @@
 
 {#if app.moves.dialog !== null}
   {@const { kind, items } = app.moves.dialog}
-  <Later load={kind === 'move' ? moving : deleting}>
+  <Later load={{ move: moving, deletion: deleting, team: toTeam }[kind]}>
     {#snippet children(ItemsDialog)}<ItemsDialog {items} />{/snippet}
   </Later>
 {/if}

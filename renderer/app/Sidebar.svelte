@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CircleHelp, Monitor, Moon, Plus, Search, Sun } from '@lucide/svelte';
+  import type { Component } from 'svelte';
   import Badge from '../ui/Badge.svelte';
   import IconButton from '../ui/IconButton.svelte';
   import Kbd from '../ui/Kbd.svelte';
@@ -20,15 +21,25 @@
   const app = getApp();
   const menu = $derived(MENU.filter((entry) => app.allows(entry) && (!app.isPhone || isMenuEntryOnPhone(entry.line))));
   const dueLink = import('./DueLink.svelte');
+  let Switcher = $state<Component>();
+  if (!app.isPhone)
+    import('../features/teams/TeamSwitcher.svelte').then(
+      (loaded) => (Switcher = loaded.default),
+      () => undefined,
+    );
   const backupLine = () => import('../features/backups/BackupLine.svelte');
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 
 <nav class="sidebar" aria-label={t('mainNavigation')} data-testid="sidebar">
-  <p class="brand">
-    <span class="mark"><Leaf /></span>
-    <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
-  </p>
+  <div class="brand">
+    {#if Switcher === undefined}
+      <span class="mark"><Leaf /></span>
+      <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
+    {:else}
+      <Switcher />
+    {/if}
+  </div>
 
   <button class="search" title={t('palette')} data-testid="open-palette" onclick={() => app.overlays.show('palette')}>
     <Search size={15} aria-hidden="true" />

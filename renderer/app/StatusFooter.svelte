@@ -18,7 +18,10 @@
 
   const app = getApp();
   const counts = $derived(app.status?.counts);
-  const closing = $derived(app.connection === 'open' ? app.status?.closing : undefined);
+  const own = $derived(app.connection === 'open' ? app.status?.closing : undefined);
+  /** Closing the app stops every team, so another team's no replaces this team's yes. */
+  const other = $derived(own?.isSafe ? app.otherTeams.find((team) => team.closing?.isSafe === false) : undefined);
+  const closing = $derived(other?.closing ?? own);
   const icons = {
     safe: ShieldCheck,
     covered: ShieldCheck,
@@ -45,7 +48,9 @@
         {closing === undefined ? t('stopped') : isUnsaved ? t('unsavedTyping') : visible(closingText(closing).words)}
       </span>
       <span class="second" data-testid="members-alive">
-        {t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
+        {other
+          ? t('inOtherTeam', { team: visible(other.name ?? '') })
+          : t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
       </span>
     </span>
     <span class="visually-hidden">{t('safeToClose')}</span>
@@ -68,6 +73,9 @@
         </p>
       {:else if isUnsaved}
         <p class="lost-words" data-testid="closing-unsaved">{t('unsavedTypingHint')}</p>
+      {:else if other}
+        <p class="lost-words">{t('inOtherTeam', { team: visible(other.name ?? '') })}</p>
+        <p class="lost-words">{visible(closingText(closing).detail)}</p>
       {:else}
         <ClosingCard {closing} />
       {/if}

@@ -82,6 +82,7 @@ export default {
 
     mainNavigation: 'Hauptmenü',
     search: 'Suchen',
+    inOtherTeam: 'In „{ $team }“',
     conflictCountUnit: 'zusammenzuführen',
     favourites: 'Favoriten',
     addFavourite: 'Zu Favoriten hinzufügen',

@@ -76,6 +76,7 @@ export const t = translator('app', {
 
   mainNavigation: 'Main',
   search: 'Search',
+  inOtherTeam: 'In “{ $team }”',
   conflictCountUnit: 'to merge',
   favourites: 'Favourites',
   addFavourite: 'Add to favourites',

@@ -29,6 +29,16 @@ const TOKEN = 'ringleaf.token';
 
 let first: Preconnection | undefined;
 
+/** The id of the further team that this page shows. Empty for the first team. */
+export function shownTeam(): string {
+  return /[?&]team=([\da-f]{8})\b/.exec(globalThis.location?.search ?? '')?.[1] ?? '';
+}
+
+/** The name of a storage item that each team has for itself. */
+export function perTeam(name: string): string {
+  return shownTeam() === '' ? name : `${name}@${shownTeam()}`;
+}
+
 /** Hands the socket over once. After that, `connection.ts` reconnects by itself. */
 export function takePreconnection(): Preconnection | undefined {
   const taken = first;
@@ -46,6 +56,7 @@ export function socketUrl(): string {
     history.replaceState(history.state, '', address);
   }
   const url = new URL('/v1/socket', window.location.href);
+  url.search = address.search;
   url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
   url.searchParams.set('token', given ?? sessionStorage.getItem(TOKEN) ?? '');
   return url.href;
@@ -55,7 +66,7 @@ export function preconnect(): void {
   // The desktop app uses a MessagePort, and a phone must exchange its code first.
   if (window.ringleaf?.desktop === true || window.location.hash.startsWith('#phone=')) return;
   const socket = new WebSocket(socketUrl());
-  const asked = startupRequests(window.location.hash || (localStorage.getItem(LAST_ROUTE_KEY) ?? ''));
+  const asked = startupRequests(window.location.hash || (localStorage.getItem(perTeam(LAST_ROUTE_KEY)) ?? ''));
   const heard: string[] = [];
   const dialled: Preconnection = { socket, requests: asked, received: heard, closedWith: undefined };
   socket.addEventListener('open', () => asked.forEach((question) => socket.send(JSON.stringify(question))), {

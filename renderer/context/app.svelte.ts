@@ -2,7 +2,7 @@
  * The root of the window's state: the member's status, its team, folders and conflicts. `main.ts` creates it, and
  * components get it from the context.
  */
-import type { ApiEvent, ConflictPage, MemberInfo, Status } from '../../main/contract/index.ts';
+import type { ApiEvent, ConflictPage, LocalTeam, MemberInfo, Status } from '../../main/contract/index.ts';
 import { createContext, untrack } from 'svelte';
 import { createSubscriber } from 'svelte/reactivity';
 import { compareNames } from '../ui/name-order.ts';
@@ -93,6 +93,11 @@ export class App {
   connection = $state<ConnectionState>('connecting');
   status = $state.raw<Status | null>(null);
   members = $state.raw<readonly MemberInfo[]>([]);
+  /** The device's other teams. The switcher, which loads lazily, keeps them current. */
+  otherTeams = $state.raw<readonly LocalTeam[]>([]);
+  readonly copyTargets = $derived(this.otherTeams.filter(({ membership }) => (membership ?? 'removed') !== 'removed'));
+  /** This window's team is locked, has failed to start, or was taken off the list. */
+  isTeamDown = $state(false);
   #withNotes = $state.raw<readonly string[] | null>(null);
   readonly createdFolders: CreatedFolders;
   /** Folders that have content or were created explicitly. `null` until loaded. */
@@ -224,6 +229,7 @@ export class App {
       // If both calls fail, the error of `status` is reported.
       members?.catch(() => undefined);
       this.status = await status;
+      this.isTeamDown = false;
       this.#refreshed('status');
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
       if (this.status.team !== null) void this.createdFolders.refresh();
@@ -341,6 +347,7 @@ export class App {
       await refresh();
       this.errors = { ...this.errors, [what]: undefined };
     } catch (error) {
+      if (what === 'team' && isCode(error, 'TEAM_UNAVAILABLE')) this.isTeamDown = true;
       const isError = this.connection === 'open' && !isCode(error, 'NO_TEAM');
       this.errors = { ...this.errors, [what]: isError ? messageOf(error) : undefined };
     }

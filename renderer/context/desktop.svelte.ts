@@ -11,6 +11,9 @@ export class Desktop {
   /** `null` in a browser, and until the desktop app has responded. */
   state = $state.raw<DesktopState | null>(null);
 
+  /** Leaving the page would abort the uploads. */
+  isUploading = false;
+
   /** Whether the page runs in the desktop app. */
   readonly isAvailable = window.ringleaf?.desktop === true;
 
@@ -37,6 +40,7 @@ export class Desktop {
 
   /** Reports whether uploads are running. The desktop app waits for them before it quits. */
   setUploading(isAdding: boolean): void {
+    this.isUploading = isAdding;
     if (this.isAvailable) this.send({ type: 'adding', isAdding });
   }
 

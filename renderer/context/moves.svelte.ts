@@ -31,7 +31,7 @@ interface MovePorts {
 }
 
 interface MoveDialog {
-  readonly kind: 'move' | 'deletion';
+  readonly kind: 'move' | 'deletion' | 'team';
   readonly items: readonly Movable[];
 }
 

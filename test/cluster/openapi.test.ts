@@ -252,6 +252,20 @@ test('DM-161 responses fit the document: records, columns and spreadsheets', TIM
   await send(`POST ${STOCK}/restore?at=2020-01-01&dryRun=true`);
 });
 
+test('DM-161 responses fit the document: several teams', TIMEOUT, async () => {
+  const { id: team } = await json('POST /v1/teams', { body: { name: 'Only me' } });
+  await send('GET /v1/teams');
+  await send(`POST /v1/teams/${team}/open`, { body: {} });
+  await send(`DELETE /v1/teams/${team}`, { status: 409 });
+  await send(`DELETE /v1/teams/${(await json('POST /v1/teams', { body: {} })).id}`);
+  const { id } = await json('POST /v1/team-copies', { body: { team, bucket: 'stock', keys: ['Saw'], dryRun: true } });
+  await until('the preview is ready', async () => (await json(`GET /v1/team-copies/${id}`)).state === 'preview');
+  await send(`POST /v1/team-copies/${id}/run`);
+  await until('the copy is done', async () => (await json(`GET /v1/team-copies/${id}`)).state === 'done');
+  for (const action of ['stop', 'undo']) await send(`POST /v1/team-copies/${id}/${action}`);
+  await send('GET /v1/team-copies');
+});
+
 test('DM-161 responses fit the document: daily backups', TIMEOUT, async () => {
   await send('GET /v1/backups');
   await send('PUT /v1/backups', { body: { dir, keep: 2 } });

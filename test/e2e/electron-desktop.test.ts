@@ -10,7 +10,7 @@ import type * as Electron from 'electron';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { GATHER_MS } from '../../main/desktop/conflict-notifications.ts';
 import { PATIENCE_MS } from '../patience.ts';
-import { type DesktopUnderTest, launchDesktop, untilShown } from './electron-harness.ts';
+import { catchNotifications, type DesktopUnderTest, launchDesktop, untilShown } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from './fixture/app.ts';
 import { soon } from '../cluster/member-harness.ts';
 
@@ -40,16 +40,6 @@ const WAITING = {
 const BEN = [{ memberId: 'ben', liveness: 'alive', self: false }];
 
 type FixtureCall = (call: string, params?: object) => Promise<unknown>;
-
-interface Shown {
-  readonly title: string;
-  readonly body: string;
-  readonly click: () => void;
-  readonly fail: (reason: string) => void;
-}
-declare global {
-  var shownNotifications: Shown[];
-}
 
 describe('desktop integration', { concurrency: false }, () => {
   let fixture: FixtureApp;
@@ -357,21 +347,6 @@ async function answerMessageBox(app: ElectronApplication, response: number): Pro
   await app.evaluate(({ dialog }, answer) => {
     dialog.showMessageBox = async () => await Promise.resolve({ response: answer, checkboxChecked: false });
   }, response);
-}
-
-async function catchNotifications(app: ElectronApplication): Promise<void> {
-  await app.evaluate(({ Notification }) => {
-    globalThis.shownNotifications = [];
-    Notification.isSupported = () => true;
-    Notification.prototype.show = function show(this: Electron.Notification): void {
-      globalThis.shownNotifications.push({
-        title: this.title,
-        body: this.body,
-        click: () => void this.emit('click'),
-        fail: (reason) => void this.emit('failed', {}, reason),
-      });
-    };
-  });
 }
 
 async function untilIn(app: ElectronApplication, holds: (electron: typeof Electron) => boolean): Promise<void> {

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type * as Electron from 'electron';
 import { _electron, type ElectronApplication, errors, type Page } from 'playwright-core';
 import { DESKTOP_APP } from '../../main/scripts/build.ts';
 import { provideElectron, provideXvfb } from '../provide/index.ts';
@@ -102,6 +103,31 @@ export async function untilShown(holds: () => boolean): Promise<void> {
     await sleep(POLL_MS);
   }
   assert.fail(`did not happen: ${holds.toString()}`);
+}
+
+interface Shown {
+  readonly title: string;
+  readonly body: string;
+  readonly click: () => void;
+  readonly fail: (reason: string) => void;
+}
+declare global {
+  var shownNotifications: Shown[];
+}
+
+export async function catchNotifications(app: ElectronApplication): Promise<void> {
+  await app.evaluate(({ Notification }) => {
+    globalThis.shownNotifications = [];
+    Notification.isSupported = () => true;
+    Notification.prototype.show = function show(this: Electron.Notification): void {
+      globalThis.shownNotifications.push({
+        title: this.title,
+        body: this.body,
+        click: () => void this.emit('click'),
+        fail: (reason) => void this.emit('failed', {}, reason),
+      });
+    };
+  });
 }
 
 type LaunchOptions = NonNullable<Parameters<typeof _electron.launch>[0]>;

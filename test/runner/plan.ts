@@ -63,6 +63,8 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/member/own-records.test.ts',
       'test/unit/main/mirror/sync.test.ts',
       'test/unit/main/sheets/export-memory.test.ts',
+      'test/unit/main/teams/copies.test.ts',
+      'test/unit/main/teams/teams.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
       'test/unit/p2p/libp2p/relay.test.ts',
@@ -121,6 +123,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/lan.test.ts',
       'test/cluster/large-team.test.ts',
       'test/cluster/subnets.test.ts',
+      'test/cluster/teams.test.ts',
     ],
   },
   {
@@ -143,6 +146,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/electron-shell.test.ts',
       'test/e2e/electron-transfer.test.ts',
       'test/e2e/electron-unlock.test.ts',
+      'test/e2e/teams.test.ts',
     ],
   },
   {

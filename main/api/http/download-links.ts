@@ -1,6 +1,7 @@
 /** Serves the download links issued by `files/file-links.ts`. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { Dispatch } from '../dispatch.ts';
+import type { WindowTeams } from '../team-dispatch.ts';
 import { CONTENT_HEADERS, CONTENT_RESPONSES } from './content.ts';
 import { FileTransfers } from './file-transfers.ts';
 import type { Operation } from './operation.ts';
@@ -21,12 +22,16 @@ const OPERATION: Operation = {
   errors: ['NOT_FOUND'],
 };
 
-export function linkRoute(dispatch: Dispatch): Route {
-  const transfers = new FileTransfers(dispatch);
+/** A window may show any team of this device, so the link may be another member's. */
+export function linkRoute(own: Dispatch, teams?: WindowTeams): Route {
+  const transfersByTeam = new WeakMap<Dispatch, FileTransfers>();
   const handle: Handler = async (exchange, { id = '' }) => {
-    const link = dispatch.links.find(id);
-    if (link === undefined)
+    const dispatch = [own, ...(teams?.all.running() ?? [])].find(({ links }) => links.find(id) !== undefined);
+    const link = dispatch?.links.find(id);
+    if (dispatch === undefined || link === undefined)
       throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
+    const transfers = transfersByTeam.get(dispatch) ?? new FileTransfers(dispatch);
+    transfersByTeam.set(dispatch, transfers);
     // Force a download: untrusted HTML must not render on this member's origin.
     exchange.response.setHeader('Content-Disposition', 'attachment');
     const found = await findVersion(

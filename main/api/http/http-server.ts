@@ -14,6 +14,7 @@ import { route, type RouteTable, tableOf } from './router.ts';
 import { allRoutes } from './routes/index.ts';
 import type { MemberBackend } from './routes/member.ts';
 import { createSocketEndpoint } from '../socket/socket.ts';
+import { teamSession, type WindowTeams } from '../team-dispatch.ts';
 import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
 
@@ -28,6 +29,7 @@ export interface HttpInit extends Pick<ListenerInit, 'listen' | 'onUnexpected' |
   readonly dispatch: Dispatch;
   readonly backend: MemberBackend;
   readonly serveFile: ServeFile;
+  readonly teams?: WindowTeams | undefined;
   /** Called once the port is known. */
   readonly guard: (port: number) => Guard;
 }
@@ -45,6 +47,7 @@ export async function startHttp({
   dispatch,
   backend,
   serveFile,
+  teams,
   guard: guardAt,
   ...init
 }: HttpInit): Promise<HttpServer> {
@@ -59,11 +62,11 @@ export async function startHttp({
         admit(request, query) {
           guard.checkSource(request);
           guard.checkGivenToken(query.get('token') ?? undefined);
-          return { dispatch };
+          return { dispatch: teams === undefined ? dispatch : teamSession(teams.all, query.get('team') ?? teams.id) };
         },
         onUnexpected: init.onUnexpected,
       });
-      const routes = tableOf(allRoutes(dispatch, backend, watchers));
+      const routes = tableOf(allRoutes(dispatch, backend, watchers, teams));
       return {
         request: (request, response) => serve(request, response, { routes, guard, serveFile }),
         upgrade: door.upgrade,

@@ -5,6 +5,7 @@
  */
 import { realpath, stat } from 'node:fs/promises';
 import { basename, join, sep } from 'node:path';
+import { allDataDirs } from '../../device/team-list.ts';
 import type { LeftOutFile } from '../../contract/index.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { walk } from '../../disk/walk.ts';
@@ -48,8 +49,8 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
     );
     return checked((await opened(entries, ports)) ?? entries);
   }
-  const dataDir = await realpath(given.dataDir);
-  const isPrivate = (path: string): boolean => (path + sep).startsWith(dataDir + sep);
+  const dataDirs = await Promise.all(allDataDirs(given.dataDir).map((dir) => realpath(dir).catch(() => dir)));
+  const isPrivate = (path: string): boolean => dataDirs.some((dir) => (path + sep).startsWith(dir + sep));
   const entries: Entry[] = [];
   for (const path of given.paths)
     try {

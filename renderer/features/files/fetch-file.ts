@@ -4,6 +4,7 @@ import { fromBase64 } from '../../client/base64.ts';
 import type { TransferOptions } from './send-file.ts';
 import { t } from './messages.ts';
 import type { FileLinkParts } from '../../../main/contract/desktop.ts';
+import { shownTeam } from '../../client/preconnect.ts';
 import { isCode, type Client } from '../../client/client.ts';
 
 const PARTS_AT_ONCE = 3;
@@ -87,7 +88,7 @@ export async function fileAddress(
   if (file === undefined) return null;
   if (window.ringleaf?.desktop === true) {
     // The Electron main process serves this URL through its own connection to the member.
-    const parts: FileLinkParts = { ...name, dot, ...file };
+    const parts: FileLinkParts = { ...name, dot, ...file, ...(shownTeam() !== '' && { team: shownTeam() }) };
     return absolute(
       `files/?${String(new URLSearchParams(Object.entries(parts).map(([part, value]) => [part, String(value)])))}`,
     );

@@ -4,6 +4,7 @@
  *
  *     ringleaf.uploads:WINDOW    {"seenMs", "files": [{"title", "size", "bucket"}]}
  */
+import { perTeam } from '../../client/preconnect.ts';
 
 export interface UnfinishedUpload {
   readonly title: string;
@@ -11,7 +12,7 @@ export interface UnfinishedUpload {
   readonly bucket: string;
 }
 
-const NAME = 'ringleaf.uploads:';
+const NAME = `${perTeam('ringleaf.uploads')}:`;
 export const HEARTBEAT_EVERY_MS = 10_000;
 /** Generous, because browsers throttle timers in background windows. */
 export const HEARTBEAT_TIMEOUT_MS = 90_000;

@@ -6,6 +6,7 @@
     FileOutput,
     FilePlus2,
     FileSpreadsheet,
+    FolderOutput,
     FolderSync,
     FolderX,
     History,
@@ -34,6 +35,7 @@
   const uploads = getUploads();
   const ICONS: Readonly<Record<FolderAction['id'], typeof History>> = {
     'rename-folder': PencilLine,
+    'to-team': FolderOutput,
     'delete-folder': FolderX,
     'open-back': History,
     'open-trash': Trash2,

@@ -132,6 +132,7 @@
         key: 'F2',
         run: () => commands.move(),
       },
+      app.copyTargets.length > 0 && { id: 'to-team', label: t('toTeam'), run: toTeam },
       commands.areOnlyNotes && {
         id: 'duplicate',
         needs: 'editor',
@@ -151,6 +152,11 @@
     ];
     return items.filter((item) => item !== false && item !== undefined);
   });
+
+  function toTeam(): void {
+    const isOpenOne = !selection.isActive && commands.items.length === 0 && openKey !== undefined;
+    app.moves.askFor('team', isOpenOne ? [{ bucket, key: openKey, isFolder: false }] : commands.items);
+  }
 
   function duplicateChosenOrOpen(): void {
     if (selection.isActive || openKey === undefined) void commands.duplicate();
@@ -236,6 +242,13 @@
         detail: t('commandGroup'),
         can: () => commands.items.length > 0,
         run: () => commands.move(),
+      },
+      {
+        id: 'to-team',
+        label: t('toTeam'),
+        detail: t('commandGroup'),
+        can: () => app.copyTargets.length > 0 && (commands.items.length > 0 || openKey !== undefined),
+        run: toTeam,
       },
       {
         id: 'delete-chosen',

@@ -97,6 +97,11 @@
     {/if}
   </form>
   {#snippet footer()}
+    {#if app.copyTargets.length > 0}
+      <Button variant="ghost" data-testid="move-to-team" onclick={() => moves.askFor('team', items)}>
+        {t('toTeam')}
+      </Button>
+    {/if}
     <Button disabled={isGoing} onclick={() => moves.cancel()}>{t('cancel')}</Button>
     <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">
       {isWhole ? t('rename') : t('move')}

@@ -4,7 +4,14 @@ import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
 export interface FolderAction extends Restricted {
-  readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'open-mirror' | 'bucket-settings' | 'delete-folder';
+  readonly id:
+    | 'rename-folder'
+    | 'to-team'
+    | 'open-back'
+    | 'open-trash'
+    | 'open-mirror'
+    | 'bucket-settings'
+    | 'delete-folder';
   readonly label: string;
   /** The action's shortcut key in the list. */
   readonly key?: string;
@@ -12,12 +19,15 @@ export interface FolderAction extends Restricted {
 }
 
 export function folderActions(
-  { moves, overlays, router }: Pick<App, 'moves' | 'overlays' | 'router'>,
+  { moves, overlays, router, copyTargets }: Pick<App, 'moves' | 'overlays' | 'router' | 'copyTargets'>,
   bucket: string,
 ): readonly FolderAction[] {
   const whole = { bucket, key: '', isFolder: true };
   return [
     { id: 'rename-folder', needs: 'editor', label: t('renameFolder'), run: () => moves.openDialog(whole) },
+    ...(copyTargets.length > 0
+      ? [{ id: 'to-team', label: t('toTeam'), run: () => moves.askFor('team', [whole]) } as const]
+      : []),
     { id: 'open-back', needs: 'editor', label: t('restoreFolder'), run: () => overlays.showRestore(bucket, null) },
     { id: 'open-trash', label: t('trash'), key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
     { id: 'open-mirror', label: t('mirrorFolder'), run: () => overlays.showMirror(bucket) },

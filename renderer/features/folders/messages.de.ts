@@ -57,6 +57,7 @@ export default {
     hidePictures: 'Ausblenden',
     menuOpen: 'Öffnen',
     menuMove: 'Umbenennen oder verschieben…',
+    toTeam: 'In ein anderes Team…',
     menuDuplicate: 'Duplizieren',
     menuCopyLink: 'Link kopieren',
     menuCopies: 'Wo Kopien liegen',

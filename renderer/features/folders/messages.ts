@@ -53,6 +53,7 @@ export const t = translator('folders', {
   hidePictures: 'Leave out',
   menuOpen: 'Open',
   menuMove: 'Rename or move…',
+  toTeam: 'To another team…',
   menuDuplicate: 'Duplicate',
   menuCopyLink: 'Copy link',
   menuCopies: 'Where its copies are',

@@ -4,6 +4,8 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { teamsOf } from '../teams/teams.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';
   import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';
@@ -17,13 +19,24 @@
   const app = getApp();
   const welcome = new Welcome(app);
   const team = $derived(app.status?.membership?.status === 'removed' ? null : (app.status?.team ?? null));
-  const isOwn = $derived(team !== null && welcome.reading.facts?.teamId === team.teamId);
+  const teams = teamsOf(app);
+  /** Another team of this device that the link leads to. */
+  const other = $derived(app.copyTargets.find(({ teamId }) => teamId === welcome.reading.facts?.teamId));
+  const isOwn = $derived(other !== undefined || (team !== null && welcome.reading.facts?.teamId === team.teamId));
+  let isAdding = $state(false);
+  let addError = $state<string | null>(null);
   const close = (): void => app.router.dropInvite();
   welcome.choose('join');
   welcome.onDone = close;
 
   welcome.invite = `ringleaf://join/${untrack(() => invite)}`;
   welcome.readInvite();
+
+  async function joinFurther(): Promise<void> {
+    [isAdding, addError] = [true, null];
+    await teams.add({ invite: welcome.invite }).catch((error: unknown) => (addError = messageOf(error)));
+    isAdding = false;
+  }
 </script>
 
 <Dialog
@@ -32,7 +45,7 @@
   description={team === null
     ? t('linkText')
     : isOwn
-      ? t('linkToOwnTeam', { team: team.name })
+      ? t('linkToOwnTeam', { team: other?.name ?? team.name })
       : t('linkToOtherTeam', { team: team.name })}
   testid="join-link-dialog"
   onClose={close}
@@ -45,7 +58,8 @@
   {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
   {#if welcome.reading.error !== null}<p class="error" role="alert">{welcome.reading.error}</p>{/if}
   {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
-  <p role="status">{welcome.busy ? t('reachingInviter') : ''}</p>
+  {#if addError !== null}<p class="error" role="alert">{addError}</p>{/if}
+  <p role="status">{welcome.busy || isAdding ? t('reachingInviter') : ''}</p>
   {#snippet footer()}
     {#if team === null}<Button
         variant="primary"
@@ -55,8 +69,21 @@
         onclick={() => void welcome.submit()}
       >
         {t('submitJoin')}
-      </Button>{/if}
-    <Button data-testid="join-link-cancel" onclick={close}>{team === null ? t('notNow') : t('close')}</Button>
+      </Button>
+    {:else if other !== undefined}
+      <Button variant="primary" onclick={() => void teams.switchTo(other.id)}>{t('openOtherTeam')}</Button>
+    {:else if !isOwn}
+      <Button
+        variant="primary"
+        busy={isAdding}
+        disabled={welcome.reading.facts === null}
+        data-testid="join-link-further"
+        onclick={() => void joinFurther()}
+      >
+        {t('joinFurther')}
+      </Button>
+    {/if}
+    <Button data-testid="join-link-cancel" onclick={close}>{team !== null && isOwn ? t('close') : t('notNow')}</Button>
   {/snippet}
 </Dialog>
 

@@ -48,9 +48,11 @@ export default {
       'Ein Link lädt dieses Gerät in ein Team ein. Treten Sie nur bei, wenn er von einem Teammitglied stammt: Alle Mitglieder können lesen und ändern, was im Team geschrieben wird.',
     linkToOwnTeamTitle: 'Dieses Gerät ist schon in diesem Team',
     linkToOwnTeam: 'Der Link führt zu „{ $team }“. Öffnen Sie ihn auf dem Gerät, das beitreten soll.',
-    linkToOtherTeamTitle: 'Dieses Gerät ist schon in einem Team',
+    linkToOtherTeamTitle: 'Einem weiteren Team beitreten?',
+    joinFurther: 'Als weiterem Team beitreten',
+    openOtherTeam: 'Dieses Team öffnen',
     linkToOtherTeam:
-      'Es ist Mitglied von „{ $team }“, und ein Gerät kann nur in einem Team sein. Verlassen Sie dieses Team, um den Link zu verwenden.',
+      'Dieses Gerät bleibt in „{ $team }“. Die Teams sehen nichts voneinander. Treten Sie nur bei, wenn Sie wissen, von wem der Link stammt.',
     notNow: 'Nicht jetzt',
     rejoinText:
       'Dieses Gerät wird ein neues Mitglied. Seine jetzigen Daten werden im Datenordner archiviert und hier nicht mehr angezeigt.',

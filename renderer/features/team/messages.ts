@@ -45,9 +45,11 @@ export const t = translator('team', {
     'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.',
   linkToOwnTeamTitle: 'This device is in that team already',
   linkToOwnTeam: 'The link leads into “{ $team }”. Open it on a device that is to join.',
-  linkToOtherTeamTitle: 'This device is in a team already',
+  linkToOtherTeamTitle: 'Join a further team?',
+  joinFurther: 'Join as a further team',
+  openOtherTeam: 'Open that team',
   linkToOtherTeam:
-    'It is a member of “{ $team }”, and a device is in one team at a time. To use the link, leave that team first.',
+    'This device stays in “{ $team }”. The teams see nothing of each other. Join only if you know who sent this link.',
   notNow: 'Not now',
   rejoinText:
     'This device becomes a new member. What it keeps now is set aside in its data folder, and no longer shown here.',

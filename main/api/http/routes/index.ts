@@ -1,5 +1,6 @@
 /** All routes of a member's listener. */
 import type { Dispatch } from '../../dispatch.ts';
+import type { WindowTeams } from '../../team-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
 import type { Route } from '../router.ts';
 import type { Watchers } from '../watch.ts';
@@ -10,7 +11,12 @@ import { memberRoutes, type MemberBackend } from './member.ts';
 import { sheetRoutes } from './sheets.ts';
 import { transferLimit, transferRoutes } from './transfer.ts';
 
-export function allRoutes(dispatch: Dispatch, backend: MemberBackend, watchers: Watchers): readonly Route[] {
+export function allRoutes(
+  dispatch: Dispatch,
+  backend: MemberBackend,
+  watchers: Watchers,
+  teams?: WindowTeams,
+): readonly Route[] {
   const inTurn = transferLimit();
   const routes: readonly Route[] = [
     ...keyRoutes(dispatch),
@@ -18,7 +24,7 @@ export function allRoutes(dispatch: Dispatch, backend: MemberBackend, watchers: 
     ...callRoutes(dispatch),
     ...transferRoutes(dispatch, watchers, inTurn),
     ...sheetRoutes(dispatch, inTurn),
-    linkRoute(dispatch),
+    linkRoute(dispatch, teams),
     ...memberRoutes(backend, () => routes),
   ];
   return routes;

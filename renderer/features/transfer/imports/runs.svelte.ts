@@ -1,11 +1,12 @@
 /** The imports that the member runs or has run. They outlive the dialog and the window. */
 import type { Api, FileImport } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
+import { perTeam } from '../../../client/preconnect.ts';
 
 export type RunsApi = Pick<Api, 'fileImports' | 'awaitFileImport'>;
 
 /** The ids of imports whose result the user has not seen yet. */
-const UNSEEN = 'ringleaf.imports-unseen';
+const UNSEEN = perTeam('ringleaf.imports-unseen');
 
 export class ImportRuns {
   readonly #api: RunsApi;

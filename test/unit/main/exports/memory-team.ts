@@ -40,6 +40,7 @@ export async function exported(
           .map(({ type, text, isOffline }) => ({
             contentType: type,
             writtenAt: 0,
+            size: Buffer.byteLength(text),
             open: () => Promise.resolve(isOffline ? undefined : Buffer.from(text)),
           })),
       ),

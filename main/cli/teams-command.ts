@@ -1,0 +1,123 @@
+/** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
+import type { LocalTeam, Result, TeamCopy, TeamList } from '../contract/index.ts';
+import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts';
+import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { at } from './member-client.ts';
+import { showName, table } from './table.ts';
+
+const RUNNING: readonly TeamCopy['state'][] = ['reading', 'copying', 'removing', 'undoing'];
+
+export async function teams(call: Invocation): Promise<ExitCode> {
+  const [action] = call.words;
+  if (action === undefined) return list(call);
+  if (action === 'create') return show(call, await post(call, at('teams'), { name: call.word(1, 'NAME') }));
+  if (action === 'join') return show(call, await post(call, at('teams'), { invite: call.word(1, 'INVITE') }));
+  if (action === 'open') return open(call, at('teams', call.word(1, 'TEAM'), 'open'));
+  if (action !== 'remove') throw new CliError(1, `"${action}" is none of create, join, open and remove`);
+  const path = at('teams', call.word(1, 'TEAM'));
+  const result = (await call.client.json({ method: 'DELETE', path })) as Result<'removeTeam'>;
+  const words = result.keptAt === null ? 'removed' : `removed; its data stays in ${result.keptAt}`;
+  call.out(`${call.json ? JSON.stringify(result) : words}\n`);
+  return 0;
+}
+
+export function copyTo(call: Invocation): Promise<ExitCode> {
+  return start(call, false);
+}
+
+export function moveTo(call: Invocation): Promise<ExitCode> {
+  return start(call, true);
+}
+
+export async function copies(call: Invocation): Promise<ExitCode> {
+  const [action] = call.words;
+  if (action === 'stop' || action === 'undo')
+    return report(call, await ended(call, await post(call, at('team-copies', call.word(1, 'ID'), action))));
+  if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
+  const result = (await call.client.json({ path: at('team-copies') })) as Result<'teamCopies'>;
+  const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total }) => [
+    id,
+    move ? 'move' : 'copy',
+    showName(bucket),
+    showName(teamName),
+    state,
+    `${done}/${total}`,
+  ]);
+  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
+  return 0;
+}
+
+async function list(call: Invocation): Promise<ExitCode> {
+  const result = (await call.client.json({ path: at('teams') })) as TeamList;
+  call.out(call.json ? `${JSON.stringify(result)}\n` : tableOf(result.teams));
+  for (const { id, name, error } of result.teams)
+    if (error !== undefined) call.warn(`${showName(name ?? id)}: ${error}`);
+  if (result.error !== undefined) call.warn(result.error.message);
+  return 0;
+}
+
+async function open(call: Invocation, path: string): Promise<ExitCode> {
+  const team = await post<LocalTeam>(call, path, {});
+  if (team.state !== 'locked') return show(call, team);
+  const prompt = askAtTerminal(process.stdin, (text) => process.stderr.write(text));
+  return show(call, await post(call, path, { passphrase: await askGiven(takePassphrase(process.env), prompt)(false) }));
+}
+
+function show(call: Invocation, team: LocalTeam): ExitCode {
+  call.out(call.json ? `${JSON.stringify(team)}\n` : tableOf([team]));
+  if (team.error !== undefined) call.warn(team.error);
+  return team.state === 'running' ? 0 : 4;
+}
+
+function tableOf(all: readonly LocalTeam[]): string {
+  const rows = all.map(({ id, name, state, conflicts, closing, dataDir }) => [
+    id,
+    showName(name ?? '-'),
+    closing?.words ?? state,
+    String(conflicts),
+    dataDir,
+  ]);
+  return table(['ID', 'TEAM', 'STATE', 'TO MERGE', 'DATA FOLDER'], rows);
+}
+
+async function start(call: Invocation, move: boolean): Promise<ExitCode> {
+  const [team, bucket, key] = [call.word(0, 'TEAM'), call.word(1, 'BUCKET'), call.words[2]];
+  const isFolder = call.given.includes('folder');
+  if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; --folder alone takes the whole bucket');
+  const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key] };
+  const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
+  const copy = await ended(call, await post(call, at('team-copies'), body));
+  if (call.dryRun) await post(call, at('team-copies', copy.id, 'stop'));
+  return report(call, copy);
+}
+
+async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
+  let copy = started;
+  while (RUNNING.includes(copy.state))
+    copy = (await call.client.json({ path: at('team-copies', copy.id) })) as TeamCopy;
+  return copy;
+}
+
+function report(call: Invocation, copy: TeamCopy): ExitCode {
+  call.out(`${call.json ? JSON.stringify(copy) : summaryOf(copy)}\n`);
+  for (const { key, message } of copy.failures) call.warn(`${showName(key)}: ${message}`);
+  if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
+  if (copy.maybeStale === true) call.warn('devices are offline that may have further keys, or newer versions');
+  if (copy.removed > 0) call.warn('the history stays in this team, whose members can still read the keys in the Trash');
+  if (copy.error === undefined) return failureCode(copy.failures.map(({ code }) => code));
+  call.warn(copy.error.message);
+  return exitCodeOf(copy.error.code);
+}
+
+function summaryOf({ id, state, move, written, unchanged, removed, shared, kept, failed }: TeamCopy): string {
+  if (state === 'preview') return `would copy ${written}, there already ${unchanged}, left out ${failed}`;
+  if (state === 'undone') return `undone; ${kept} changed in the other team and stay there`;
+  const here = move ? `, deleted here ${removed}, shared files kept here ${shared}` : '';
+  return `${state}: copied ${written}, there already ${unchanged}${here}; copy ${id}`;
+}
+
+async function post<T>(call: Invocation, path: string, body?: object): Promise<T> {
+  const json = body && { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
+  return (await call.client.json({ method: 'POST', path, ...json })) as T;
+}

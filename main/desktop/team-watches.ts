@@ -1,0 +1,113 @@
+/** Keeps one `MemberWatch` for each team, and combines them for the tray and for quitting. */
+import * as v from 'valibot';
+import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
+import { MemberLink, type LinkPort } from './member-link.ts';
+import { MemberWatch, type MemberWatchParts } from './member-watch.ts';
+import { t } from './messages.ts';
+import { mostPressing, type Waiting } from './quit-plan.ts';
+import type { DesktopFacts, MemberPhase, TeamFacts } from './tray-model.ts';
+
+const teamsSchema = v.array(
+  v.object({
+    id: v.custom<string>(isTeamId),
+    name: v.nullable(v.string()),
+    state: v.picklist(['starting', 'running', 'locked', 'failed']),
+  }),
+);
+
+export type RunningTeam = v.InferOutput<typeof teamsSchema>[number];
+
+export interface TeamWatchesParts {
+  readonly partsOf: (team: string) => MemberWatchParts;
+  /** Opens a port to a team. Returns `null` while the member process is not serving. */
+  readonly connect: (team: string) => LinkPort | null;
+}
+
+/** Validates the list that the member process sends. */
+export function parseTeams(raw: unknown): readonly RunningTeam[] | null {
+  const parsed = v.safeParse(teamsSchema, raw);
+  return parsed.success && parsed.output.length > 0 ? parsed.output : null;
+}
+
+export class TeamWatches {
+  readonly #parts: TeamWatchesParts;
+  readonly #watches = new Map<string, MemberWatch>();
+  readonly #attached = new Set<string>();
+  #teams: readonly RunningTeam[] = [{ id: FIRST_TEAM, name: null, state: 'running' }];
+
+  constructor(parts: TeamWatchesParts) {
+    this.#parts = parts;
+    this.#watches.set(FIRST_TEAM, new MemberWatch(parts.partsOf(FIRST_TEAM)));
+  }
+
+  get facts(): readonly TeamFacts[] {
+    return this.#teams.flatMap((team) => {
+      const facts = this.#watches.get(team.id)?.facts;
+      return facts === undefined
+        ? []
+        : [{ id: team.id, facts: this.#teams.length > 1 ? withState(facts, team) : facts }];
+    });
+  }
+
+  of(team: string): MemberWatch | undefined {
+    return this.#watches.get(team);
+  }
+
+  /** Prefixes a text with its team's name if there are several teams. */
+  titled(team: string, text: string): string {
+    const name = this.#teams.length > 1 ? this.#teams.find(({ id }) => id === team)?.name : null;
+    return typeof name === 'string' ? t('inTeam', { team: name, text }) : text;
+  }
+
+  setTeams(teams: readonly RunningTeam[]): void {
+    this.#teams = teams;
+    for (const [id, watch] of this.#watches) {
+      if (teams.some((team) => team.id === id)) continue;
+      this.#watches.delete(id);
+      this.#attached.delete(id);
+      watch.close();
+    }
+    for (const { id } of teams)
+      if (!this.#watches.has(id)) this.#watches.set(id, new MemberWatch(this.#parts.partsOf(id)));
+    this.attach();
+  }
+
+  /** Connects the watches that have no port yet. */
+  attach(): void {
+    for (const [id, watch] of this.#watches) {
+      const port = this.#attached.has(id) ? null : this.#parts.connect(id);
+      if (port === null) continue;
+      this.#attached.add(id);
+      watch.attach(new MemberLink(port, (event) => watch.onEvent(event)));
+    }
+  }
+
+  /** Call when the member process has exited. */
+  detach(phase: MemberPhase, safeModeReason: string | null = null): void {
+    this.#attached.clear();
+    for (const watch of this.#watches.values()) watch.detach(phase, safeModeReason);
+  }
+
+  checkReminders(): void {
+    for (const watch of this.#watches.values()) void watch.checkReminders();
+  }
+
+  /** The team that quitting has most reason to wait for. Returns `null` if no team responds. */
+  async waiting(): Promise<Waiting | null> {
+    const all = await Promise.all(
+      this.#teams
+        .filter(({ state }) => state === 'running')
+        .map(async ({ id }) => {
+          const waiting = (await this.#watches.get(id)?.waiting()) ?? null;
+          return waiting === null ? [] : [{ ...waiting, words: this.titled(id, waiting.words) }];
+        }),
+    );
+    return mostPressing(all.flat());
+  }
+}
+
+function withState(facts: DesktopFacts, { name, state }: RunningTeam): DesktopFacts {
+  if (facts.phase !== 'running' || state === 'running') return facts;
+  if (state === 'starting') return { ...facts, team: name, phase: 'starting' };
+  return { ...facts, team: name, problem: state === 'locked' ? t('teamLocked') : t('teamFailed') };
+}

@@ -1,0 +1,160 @@
+/**
+ * The second half of a move. A key is deleted only if the other team holds the content that the key has now. The
+ * deletion carries the context of that read, so a concurrent edit survives. A repeated pass deletes nothing more.
+ */
+import { appendFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
+import type { ReadOutcome } from '../../p2p/index.ts';
+import { ApiError, errorWithPhrase } from '../contract/api-error.ts';
+import type { KeyName } from '../contract/index.ts';
+import { isMissing } from '../disk/local-file.ts';
+import { inBatches } from '../engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { decodeManifest } from '../formats/manifest.ts';
+import { linesOf } from '../imports/plan.ts';
+import { isSameContent } from '../imports/same-content.ts';
+import { streamed } from '../imports/sources/entry.ts';
+import type { Failure } from '../imports/tally.ts';
+import { undelete } from '../jobs/key-steps.ts';
+import { movePortsOf, withCounts } from '../moves/reads.ts';
+import { isLive } from '../moves/writes.ts';
+import { idOf } from '../shared/links/resolve.ts';
+import { t } from '../shared/messages/teams.ts';
+import type { CopyTeam } from './ports.ts';
+import type { CopiedKey } from './selection.ts';
+
+/** `uncopied`: the copy has reported the key as a failure. `shared`: a file that other keys may need. */
+export type Removal = 'removed' | 'uncopied' | 'shared' | Failure;
+
+export interface RemovalInit {
+  readonly source: CopyTeam;
+  readonly target: CopyTeam;
+  readonly targetOf: (name: KeyName) => KeyName;
+  /** Whether the copy has reported this key as a failure. */
+  readonly hasFailed: (name: KeyName) => boolean;
+  /** Whether the user selected this key. */
+  readonly isSelected: (name: KeyName) => boolean;
+  /** The path of the journal, which lists each key before it is deleted. */
+  readonly journal: string;
+  readonly signal: AbortSignal;
+  readonly onResults: (results: readonly Removal[]) => void;
+}
+
+interface JournalEntry extends KeyName {
+  readonly dots: readonly string[];
+}
+
+interface Deletion extends JournalEntry {
+  readonly context: string;
+}
+
+export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
+  const { source, target, journal, signal, onResults } = init;
+  const engine = inBatches(source.engine);
+  const [here, there] = [movePortsOf(engine).keys, movePortsOf(inBatches(target.engine)).keys];
+
+  const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
+    const read = await here.read(name);
+    if (!read.siblings.some(isLive)) return 'removed';
+    const counted = await withCounts(engine, name, read);
+    const copy = init.targetOf(name);
+    if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
+      return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
+    if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    return { ...name, dots: read.siblings.filter(isLive).map(({ dot }) => dot), context: read.context };
+  };
+  const remove = async ({ bucket, key, context }: Deletion): Promise<Removal> => {
+    await here.write({ bucket, key, context, value: undefined, contentType: '' });
+    return 'removed';
+  };
+
+  // Files come last, because a note that stays keeps its files.
+  for (const areNotes of [true, false])
+    for (const group of groupsOf(
+      keys.filter(({ role }) => (role === 'note') === areNotes),
+      () => UNSIZED_BYTES,
+    )) {
+      signal.throwIfAborted();
+      const prepared = await Promise.all(group.map((one) => prepare(one).catch(failureOf(one))));
+      const lines = prepared.filter(isDeletion).map(({ context: _, ...entry }) => `\n${JSON.stringify(entry)}`);
+      if (lines.length > 0) await appendFile(journal, lines.join(''), { flush: true });
+      onResults(
+        await Promise.all(prepared.map(async (one) => (isDeletion(one) ? remove(one).catch(failureOf(one)) : one))),
+      );
+    }
+}
+
+/** Undeletes the keys in the journal. @throws ApiError if one cannot be restored. */
+export async function restoreRemoved({ engine }: CopyTeam, journal: string, signal: AbortSignal): Promise<void> {
+  const ports = movePortsOf(inBatches(engine));
+  const restore = ({ dots, ...name }: JournalEntry): Promise<void> =>
+    undelete({ ports, isResumed: true }, name, dots).catch((error: unknown) => {
+      const { code, message, phrase } = errorWithPhrase(error);
+      throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
+    });
+  for (const group of groupsOf(await entriesOf(journal), () => UNSIZED_BYTES)) {
+    signal.throwIfAborted();
+    const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
+    if (failed !== undefined) throw failed.reason;
+  }
+}
+
+/** Whether the target has the source's only version. */
+async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutcome): Promise<boolean> {
+  const [version, other] = source.siblings.filter(isLive);
+  if (version?.value === undefined || other !== undefined) return false;
+  const file = decodeManifest(version.value, version.contentType);
+  const { contentType, size } = file ?? { contentType: version.contentType, size: version.value.length };
+  const chunks = (): AsyncIterable<Uint8Array> => (file === undefined ? streamed([]) : files.read(file));
+  // The target stores a small file as a plain value.
+  const isSmall = size <= VALUE_BYTES_MAX;
+  const bytes = file === undefined ? Buffer.from(version.value) : isSmall ? await buffer(chunks()) : undefined;
+  for (const { value, ...stored } of target.siblings)
+    if (value !== undefined && (await isSameContent({ contentType, size, bytes, chunks }, { ...stored, value })))
+      return true;
+  return false;
+}
+
+/** Whether a file must stay for a key that links to it. An attachment also stays if the index may lack such a key. */
+async function isNeeded({ source, isSelected }: RemovalInit, { role, ...name }: CopiedKey): Promise<boolean> {
+  const { backlinks, complete, partial = false } = await source.links.links(name);
+  return role === 'attachment' ? backlinks.length > 0 || !complete || partial : backlinks.some(isSelected);
+}
+
+async function entriesOf(journal: string): Promise<readonly JournalEntry[]> {
+  const entries = new Map<string, JournalEntry>();
+  try {
+    for await (const line of linesOf(journal)) {
+      const entry = parsed(line);
+      if (entry !== undefined) entries.set(idOf(entry), entry);
+    }
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+  return [...entries.values()];
+}
+
+/** The key of a torn line was never deleted. */
+function parsed(line: string): JournalEntry | undefined {
+  try {
+    return JSON.parse(line) as JournalEntry;
+  } catch {
+    return undefined;
+  }
+}
+
+function isDeletion(prepared: Deletion | Removal): prepared is Deletion {
+  return typeof prepared === 'object' && 'context' in prepared;
+}
+
+function changed(): ApiError {
+  return new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
+}
+
+function failureOf({ key }: KeyName): (error: unknown) => Failure {
+  return (error) => {
+    const { code, message, phrase } = errorWithPhrase(error);
+    return { key, error: new ApiError(code, t.phrase('notRemoved', { reason: phrase ?? message })) };
+  };
+}

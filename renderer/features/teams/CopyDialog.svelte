@@ -1,0 +1,182 @@
+<script lang="ts">
+  /** Copies or moves items to another team: the choice, a preview, the progress and the result. */
+  import { onDestroy, untrack } from 'svelte';
+  import type { TeamCopy } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { validateName } from '../../client/key-name.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { titleOf, type Movable } from '../../context/movable.ts';
+  import Button from '../../ui/Button.svelte';
+  import ChoiceCard from '../../ui/ChoiceCard.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import CopyReport from './CopyReport.svelte';
+  import { announce, follow, isRunning } from './copies.ts';
+  import { t } from './messages.ts';
+  import { nameOf } from './teams.svelte.ts';
+
+  let { items: given }: { items: readonly Movable[] } = $props();
+  const app = getApp();
+  const { client } = app;
+  const items = untrack(() => given);
+  const [first = { bucket: '', key: '', isFolder: false }] = items;
+  const targets = untrack(() => app.copyTargets);
+
+  const ways = app.isReader ? (['copy'] as const) : (['copy', 'move'] as const);
+
+  let team = $state(targets[0]?.id ?? '');
+  let toBucket = $state(first.bucket);
+  let move = $state(false);
+  let copy = $state.raw<TeamCopy | null>(null);
+  let isBusy = $state(false);
+  let error = $state<string | null>(null);
+  let isOpen = true;
+  const bucketError = $derived(validateName('bucket', toBucket));
+  const step = $derived(copy === null ? 'choice' : isRunning(copy) ? 'running' : copy.state);
+
+  /** A preview is discarded with the dialog. A running copy goes on, and reports its end in a toast. */
+  function leave(last: TeamCopy | null): void {
+    if (last?.state === 'reading' || last?.state === 'preview')
+      client.stopTeamCopy({ id: last.id }).catch(() => undefined);
+    else if (last !== null && isRunning(last)) announce(app, last);
+  }
+  let latest: TeamCopy | null = null;
+  onDestroy(() => {
+    isOpen = false;
+    leave(latest);
+  });
+
+  async function run(start: () => Promise<TeamCopy>): Promise<void> {
+    [isBusy, error] = [true, null];
+    try {
+      const started = await start().finally(() => (isBusy = false));
+      if (!isOpen) return leave(started);
+      latest = started;
+      await follow(app, started, (now) => {
+        if (!isOpen || latest?.id !== now.id) return false;
+        copy = latest = now;
+        return true;
+      });
+    } catch (thrown) {
+      if (copy !== null || latest === null) error = messageOf(thrown);
+    }
+  }
+
+  function preview(event: SubmitEvent): void {
+    event.preventDefault();
+    if (bucketError !== null || isBusy) return;
+    const keysOf = (areFolders: boolean): string[] =>
+      items.filter(({ isFolder }) => isFolder === areFolders).map(({ key }) => key);
+    const selected = { bucket: first.bucket, keys: keysOf(false), folders: keysOf(true) };
+    void run(() => client.startTeamCopy({ team, ...selected, toBucket, move, dryRun: true }));
+  }
+
+  function back(): void {
+    leave(copy);
+    [copy, latest, error] = [null, null, null];
+  }
+</script>
+
+<Dialog
+  open
+  title={items.length > 1
+    ? t('copyManyTitle', { count: items.length })
+    : t('copyTitle', { name: visible(titleOf(first)) })}
+  testid="team-copy-dialog"
+  {step}
+  onClose={() => app.moves.cancel()}
+>
+  {#if copy === null}
+    <form id="team-copy" onsubmit={preview}>
+      <label>
+        {t('toTeam')}
+        <select bind:value={team} data-testid="team-copy-team">
+          {#each targets as target (target.id)}<option value={target.id}>{nameOf(target)}</option>{/each}
+        </select>
+      </label>
+      <Field label={t('toFolder')} bind:value={toBucket} error={bucketError} data-testid="team-copy-folder" />
+      <fieldset>
+        <legend class="visually-hidden">{t('how')}</legend>
+        {#each ways as way (way)}
+          <ChoiceCard
+            name="way"
+            value={way}
+            checked={move === (way === 'move')}
+            words={t(way)}
+            detail={t(`${way}Detail`)}
+            testid="team-copy-{way}"
+            onChoose={() => (move = way === 'move')}
+          />
+        {/each}
+      </fieldset>
+    </form>
+  {:else}
+    <CopyReport {copy} />
+  {/if}
+  {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
+  {#snippet footer()}
+    {#if copy === null}
+      <Button onclick={() => app.moves.cancel()}>{t('cancel')}</Button>
+      <Button variant="primary" type="submit" form="team-copy" busy={isBusy} data-testid="team-copy-next">
+        {t('next')}
+      </Button>
+    {:else if copy.state === 'reading' || copy.state === 'preview'}
+      {@const { id } = copy}
+      <Button onclick={back}>{t('back')}</Button>
+      {#if copy.state === 'preview'}
+        <Button
+          variant="primary"
+          busy={isBusy}
+          data-testid="team-copy-run"
+          onclick={() => void run(() => client.runTeamCopy({ id }))}
+        >
+          {move ? t('move') : t('copy')}
+        </Button>
+      {/if}
+    {:else}
+      {@const { id, state, written, removed } = copy}
+      {#if state === 'copying' || state === 'removing'}
+        <Button busy={isBusy} onclick={() => void run(() => client.stopTeamCopy({ id }))}>{t('stop')}</Button>
+      {:else if state !== 'undoing' && state !== 'undone' && written + removed > 0}
+        <Button busy={isBusy} data-testid="team-copy-undo" onclick={() => void run(() => client.undoTeamCopy({ id }))}>
+          {t('undo')}
+        </Button>
+      {/if}
+      <Button variant="primary" data-testid="team-copy-close" onclick={() => app.moves.cancel()}>{t('close')}</Button>
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  form,
+  fieldset {
+    display: grid;
+    gap: var(--space-3);
+  }
+  fieldset {
+    gap: var(--space-2);
+    padding: 0;
+    border: 0;
+  }
+  label {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  select {
+    min-width: 0;
+    height: max(2.25rem, var(--control-height));
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-m);
+    font-weight: 400;
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>

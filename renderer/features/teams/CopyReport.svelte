@@ -1,0 +1,71 @@
+<script lang="ts">
+  /** The preview, progress or result of a copy to another team. */
+  import type { TeamCopy } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { errorText } from '../../client/error-text.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Progress from '../../ui/Progress.svelte';
+  import { formatSize } from '../../ui/size.ts';
+  import { isRunning, outcomeOf } from './copies.ts';
+  import { t } from './messages.ts';
+
+  const FAILURES_SHOWN = 5;
+  const KINDS = ['notes', 'records', 'pictures', 'files'] as const;
+
+  let { copy }: { copy: TeamCopy } = $props();
+  const app = getApp();
+  const team = $derived(visible(copy.teamName));
+</script>
+
+<div class="report" data-testid="team-copy-report" data-state={copy.state}>
+  {#if isRunning(copy)}
+    <p role="status">{t(copy.state, { team })}</p>
+    <Progress label={t(copy.state, { team })} done={copy.total === 0 ? 0 : copy.done} of={copy.total} />
+    {#if copy.state !== 'reading'}<p class="aside">{t('goesOn')}</p>{/if}
+  {:else}
+    {#if copy.state === 'preview'}
+      <p role="status">{t('willGo', { team, folder: visible(copy.toBucket), size: formatSize(copy.counts.bytes) })}</p>
+      <ul>
+        {#each KINDS.filter((kind) => copy.counts[kind] > 0) as kind (kind)}
+          <li>{t(kind, { count: copy.counts[kind] })}</li>
+        {/each}
+      </ul>
+      {#if copy.unchanged > 0}<p>{t('alreadyThere', { count: copy.unchanged })}</p>{/if}
+    {:else}
+      <p role="status" class={{ failed: copy.error !== undefined }}>{outcomeOf(copy)}</p>
+      {#if copy.shared > 0 && copy.state !== 'undone'}<p>{t('sharedFiles', { count: copy.shared })}</p>{/if}
+    {/if}
+    {#if copy.failed > 0}
+      <p>{t('staying', { count: copy.failed })}</p>
+      <ul data-testid="team-copy-failures">
+        {#each copy.failures.slice(0, FAILURES_SHOWN) as failure, at (at)}
+          <li><strong>{visible(failure.key)}</strong> <span class="aside">{errorText(failure)}</span></li>
+        {/each}
+        {#if copy.failed > FAILURES_SHOWN}<li>{t('andMore', { count: copy.failed - FAILURES_SHOWN })}</li>{/if}
+      </ul>
+    {/if}
+    {#if copy.maybeStale === true}<p class="aside">{t('maybeStale')}</p>{/if}
+    {#if copy.move && (copy.state === 'preview' || copy.removed > 0)}
+      <p class="aside">{t('historyStays', { team: app.status?.team?.name ?? '' })}</p>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .report {
+    display: grid;
+    gap: var(--space-2);
+    overflow-wrap: anywhere;
+  }
+  ul {
+    padding-left: var(--space-5);
+    list-style: disc;
+  }
+  .aside {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .failed {
+    color: var(--danger);
+  }
+</style>

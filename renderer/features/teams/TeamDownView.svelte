@@ -1,0 +1,92 @@
+<script lang="ts">
+  /** The page of a team that is locked or has failed to start. */
+  import { visible } from '../../../main/shared/visible.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import TeamSwitcher from './TeamSwitcher.svelte';
+  import { t } from './messages.ts';
+  import { nameOf, teamsOf } from './teams.svelte.ts';
+
+  const app = getApp();
+  const teams = teamsOf(app);
+  const team = $derived(teams.current);
+  const isLocked = $derived(team?.state === 'locked');
+  let passphrase = $state('');
+  let isBusy = $state(false);
+  let error = $state<string | null>(null);
+
+  async function open(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (team === undefined || isBusy) return;
+    [isBusy, error] = [true, null];
+    try {
+      await app.client.openTeam({ team: team.id, ...(isLocked && { passphrase }) });
+    } catch (thrown) {
+      error = messageOf(thrown);
+    }
+    [isBusy, passphrase] = [false, ''];
+  }
+</script>
+
+<div class="page">
+  <TeamSwitcher onPage />
+  <main data-testid="team-down">
+    {#if team !== undefined}
+      <h1>{nameOf(team)}</h1>
+      <p>{isLocked ? t('lockedText') : t('failedText')}</p>
+      <form onsubmit={(event) => void open(event)}>
+        {#if isLocked}
+          <Field
+            label={t('passphrase')}
+            type="password"
+            required
+            bind:value={passphrase}
+            {error}
+            data-testid="team-passphrase"
+          />
+        {:else}
+          <p role="alert">{error ?? visible(team.error ?? '')}</p>
+        {/if}
+        <div>
+          <Button variant="primary" type="submit" busy={isBusy} data-testid="open-team">
+            {isLocked ? t('unlock') : t('tryAgain')}
+          </Button>
+        </div>
+      </form>
+      <p class="path">{t('dataFolder', { path: team.dataDir })}</p>
+    {/if}
+  </main>
+</div>
+
+<style>
+  .page {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    overflow: auto;
+  }
+  main,
+  form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  main {
+    width: min(30rem, 100%);
+    margin: auto;
+    padding: var(--space-6) var(--space-4);
+    overflow-wrap: anywhere;
+  }
+  h1 {
+    font-size: var(--size-2xl);
+  }
+  [role='alert'] {
+    color: var(--danger);
+    white-space: pre-line;
+  }
+  .path {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

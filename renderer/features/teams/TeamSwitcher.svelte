@@ -1,0 +1,192 @@
+<script lang="ts">
+  /** The team's name as a menu of this device's teams. */
+  import { Check, ChevronsUpDown, ListX, Lock, Plus } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+  import type { Params } from '../../../main/contract/index.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Badge from '../../ui/Badge.svelte';
+  import Leaf from '../../ui/Leaf.svelte';
+  import { notify } from '../../ui/notices.ts';
+  import RemoveTeamDialog from './RemoveTeamDialog.svelte';
+  import { t } from './messages.ts';
+  import { isRemovable, nameOf, noteOf, teamsOf } from './teams.svelte.ts';
+
+  /** On a page without the sidebar, the switcher appears only if there is another team. */
+  let { onPage = false }: { onPage?: boolean } = $props();
+  const app = getApp();
+  const teams = teamsOf(app);
+  const { current } = $derived(teams);
+  const name = $derived(app.status?.team?.name ?? (current === undefined ? '' : nameOf(current)));
+  const elsewhere = $derived(app.otherTeams.reduce((sum, { conflicts }) => sum + conflicts, 0));
+  const hasOnlyMe = $derived(teams.all.some((team) => team.name === t('onlyMe') && !isRemovable(team)));
+  let isRemoving = $state(false);
+
+  function add(params: Params<'addTeam'>): void {
+    teams.add(params).catch((error: unknown) => notify('error', messageOf(error)));
+  }
+
+  $effect(() =>
+    app.actions.offer(
+      app.otherTeams.map((team) => ({
+        id: `team:${team.id}`,
+        label: t('switchTo', { team: nameOf(team) }),
+        detail: t('teams'),
+        run: () => void teams.switchTo(team.id),
+      })),
+    ),
+  );
+</script>
+
+{#if !onPage || teams.all.length > 1}
+  <nav class={{ page: onPage }} aria-label={t('teams')}>
+    <DropdownMenu.Root onOpenChange={(isOpen) => void (isOpen && teams.refresh())}>
+      <DropdownMenu.Trigger class="team-trigger" title={t('switchTeam')} data-testid="team-switcher">
+        <span class="mark"><Leaf /></span>
+        <span class="team">{name}</span>
+        {#if elsewhere > 0}
+          <span class="count">
+            <Badge tone="conflict" aria-hidden="true" data-testid="teams-to-merge">{elsewhere}</Badge>
+            <span class="visually-hidden">{t('toMergeElsewhere', { count: elsewhere })}</span>
+          </span>
+        {/if}
+        <span class="chevron"><ChevronsUpDown size={14} aria-hidden="true" /></span>
+        <span class="visually-hidden">{t('switchTeam')}</span>
+      </DropdownMenu.Trigger>
+      <DropdownMenu.Portal disabled>
+        <DropdownMenu.Content
+          class="menu team-menu"
+          align="start"
+          sideOffset={4}
+          collisionPadding={12}
+          strategy="fixed"
+          data-testid="team-menu"
+        >
+          {#each teams.all as team (team.id)}
+            {@const note = noteOf(team)}
+            <DropdownMenu.Item
+              class="menu-item"
+              data-testid="team-{team.id}"
+              onSelect={() => void (team.current || teams.switchTo(team.id))}
+            >
+              <span class="check">
+                {#if team.current}<Check size={16} aria-hidden="true" />{/if}
+              </span>
+              <span class="words">
+                {nameOf(team)}
+                {#if team.current}<span class="visually-hidden">{t('shown')}</span>{/if}
+                {#if note !== ''}<span class="note">{note}</span>{/if}
+              </span>
+              {#if team.conflicts > 0}<Badge tone="conflict">{t('toMerge', { count: team.conflicts })}</Badge>{/if}
+            </DropdownMenu.Item>
+          {/each}
+          {#if teams.error !== null}
+            <DropdownMenu.Item class="menu-item" disabled><span class="note">{teams.error}</span></DropdownMenu.Item>
+          {/if}
+          <DropdownMenu.Separator class="menu-line" />
+          {#if !hasOnlyMe}
+            <DropdownMenu.Item class="menu-item" data-testid="add-only-me" onSelect={() => add({ name: t('onlyMe') })}>
+              <Lock size={16} aria-hidden="true" />{t('addOnlyMe')}
+            </DropdownMenu.Item>
+          {/if}
+          {#if current?.name !== null}
+            <DropdownMenu.Item class="menu-item" data-testid="add-team" onSelect={() => add({})}>
+              <Plus size={16} aria-hidden="true" />{t('addTeam')}
+            </DropdownMenu.Item>
+          {/if}
+          {#if current !== undefined && isRemovable(current)}
+            <DropdownMenu.Item class="menu-item" data-testid="remove-team" onSelect={() => (isRemoving = true)}>
+              <ListX size={16} aria-hidden="true" />{t('remove')}
+            </DropdownMenu.Item>
+          {/if}
+        </DropdownMenu.Content>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Root>
+  </nav>
+{/if}
+{#if isRemoving && current !== undefined}
+  <RemoveTeamDialog team={current} onClose={() => (isRemoving = false)} />
+{/if}
+
+<style>
+  nav {
+    flex: 1;
+    min-width: 0;
+    margin: calc(-1 * var(--space-1)) calc(-1 * var(--space-2));
+    font-weight: 400;
+  }
+  .page {
+    flex: none;
+    width: min(15rem, 100%);
+    margin: 0;
+    padding: var(--space-3);
+  }
+  nav :global(.team-trigger) {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    width: 100%;
+    padding: var(--space-1) var(--space-2);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    font-weight: var(--weight-strong);
+    text-align: left;
+    cursor: pointer;
+  }
+  nav :global(.team-trigger:hover),
+  nav :global(.team-trigger[data-state='open']) {
+    background: var(--surface-hover);
+  }
+  nav :global(.team-menu) {
+    max-width: min(24rem, calc(100vw - 1.5rem));
+  }
+  nav :global(.menu-item svg) {
+    flex: none;
+  }
+  .mark,
+  .chevron,
+  .count {
+    display: grid;
+    flex: none;
+  }
+  .mark {
+    color: var(--accent);
+  }
+  .chevron {
+    color: var(--text-faint);
+  }
+  .team {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .check {
+    display: grid;
+    flex: none;
+    width: 1rem;
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    padding: var(--space-1) 0;
+    overflow-wrap: anywhere;
+  }
+  .note {
+    display: block;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  @media (max-width: 52rem) {
+    nav:not(.page) :is(.team, .chevron) {
+      display: none;
+    }
+    nav:not(.page) .count {
+      position: absolute;
+      top: -0.25rem;
+      right: -0.5rem;
+    }
+  }
+</style>

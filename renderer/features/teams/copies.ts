@@ -1,0 +1,50 @@
+/** Follows the copies to other teams, which run in the member. */
+import type { TeamCopy } from '../../../main/contract/index.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { messageOf } from '../../client/client.ts';
+import { errorText } from '../../client/error-text.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { t } from './messages.ts';
+
+export function isRunning(
+  copy: TeamCopy,
+): copy is TeamCopy & { state: 'reading' | 'copying' | 'removing' | 'undoing' } {
+  return ['reading', 'copying', 'removing', 'undoing'].includes(copy.state);
+}
+
+/** Reports each step until the copy rests, or `onStep` returns false. @throws CallError. */
+export async function follow(
+  { client }: Pick<App, 'client'>,
+  started: TeamCopy,
+  onStep: (copy: TeamCopy) => boolean = () => true,
+): Promise<TeamCopy> {
+  let copy = started;
+  while (onStep(copy) && isRunning(copy)) copy = await client.awaitTeamCopy({ id: copy.id });
+  return copy;
+}
+
+/** One sentence about a copy that has ended. */
+export function outcomeOf({ state, move, teamName, written, unchanged, removed, kept, error }: TeamCopy): string {
+  const team = visible(teamName);
+  if (error !== undefined) return errorText(error);
+  if (state === 'undone') return kept === 0 ? t('undone') : t('keptThere', { team, count: kept });
+  if (state === 'stopped') return t('stopped', { team, count: written });
+  return move && removed > 0 ? t('moved', { team, count: removed }) : t('copied', { team, count: written + unchanged });
+}
+
+/** Shows the end of a copy that no dialog follows, and offers its undo. */
+export function announce(app: Pick<App, 'client'>, running: TeamCopy): void {
+  const onError = (error: unknown): void => notify('error', messageOf(error));
+  follow(app, running).then((copy) => {
+    const [failure] = copy.failures;
+    const rest = failure && [t('staying', { count: copy.failed }), visible(failure.key), errorText(failure)];
+    const undo = (): void =>
+      void app.client.undoTeamCopy({ id: copy.id }).then((undoing) => announce(app, undoing), onError);
+    notify(
+      copy.error === undefined && failure === undefined ? 'success' : 'error',
+      [outcomeOf(copy), ...(rest ?? [])].join(' '),
+      copy.state === 'undone' ? undefined : { label: t('undo'), onClick: undo },
+    );
+  }, onError);
+}

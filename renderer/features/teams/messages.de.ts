@@ -1,0 +1,99 @@
+import type { Translation } from '../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  switcher: {
+    teams: 'Teams',
+    switchTeam: 'Team wechseln oder hinzufügen',
+    switchTo: 'Zu „{ $team }“ wechseln',
+    noTeam: 'Noch kein Team',
+    shown: 'angezeigt',
+    toMerge: '{ $count } zusammenzuführen',
+    toMergeElsewhere: '{ $count } in anderen Teams zusammenzuführen',
+    starting: 'Startet…',
+    locked: 'Wartet auf die Passphrase',
+    failed: 'Konnte nicht starten',
+    left: 'Dieses Gerät gehört nicht mehr dazu',
+    addTeam: 'Weiteres Team gründen oder beitreten…',
+    addOnlyMe: '„Nur ich“ für private Notizen hinzufügen',
+    onlyMe: 'Nur ich',
+    waitForUploads: 'Es werden noch Dateien hinzugefügt. Wechseln Sie danach.',
+    open: 'Öffnen',
+    inTeam: '{ $team }: { $text }',
+
+    remove: 'Aus dieser Liste nehmen…',
+    removeTitle: '„{ $team }“ aus der Liste nehmen?',
+    removeText: 'Nichts wird gelöscht. Die Daten bleiben in diesem Ordner:',
+    removeEmptyText: 'Es war nie in einem Team. Falls sein Ordner Notizen enthält, bleibt er erhalten:',
+    confirmRemove: 'Aus der Liste nehmen',
+    cancel: 'Abbrechen',
+    close: 'Schließen',
+
+    lockedText: 'Der Schlüssel dieses Teams ist verschlüsselt. Ihre anderen Teams arbeiten weiter.',
+    failedText: 'Dieses Team konnte nicht starten. Ihre anderen Teams arbeiten weiter.',
+    passphrase: 'Passphrase',
+    unlock: 'Entsperren',
+    tryAgain: 'Erneut versuchen',
+    dataFolder: 'Die Daten liegen in { $path }.',
+
+    copyTitle: '„{ $name }“ in ein anderes Team',
+    copyManyTitle: '{ $count } Einträge in ein anderes Team',
+    toTeam: 'In das Team',
+    toFolder: 'In dessen Ordner',
+    how: 'Kopieren oder verschieben',
+    copy: 'Kopieren',
+    copyDetail: 'Beide Teams haben es. Spätere Änderungen bleiben in dem Team, in dem sie gemacht werden.',
+    move: 'Verschieben',
+    moveDetail: 'Es wird hier gelöscht, sobald das andere Team es hat.',
+    historyStays:
+      'Der Verlauf bleibt zurück. In „{ $team }“ lässt es sich im Papierkorb und in früheren Versionen weiter lesen, bis der Papierkorb geleert wird.',
+    next: 'Weiter',
+    back: 'Zurück',
+    stop: 'Anhalten',
+    undo: 'Rückgängig',
+    reading: 'Es wird geprüft, was mitkommt…',
+    copying: 'Wird nach „{ $team }“ kopiert…',
+    removing: 'Hier wird gelöscht, was „{ $team }“ hat…',
+    undoing: 'Wird rückgängig gemacht…',
+    goesOn: 'Das geht weiter, wenn Sie das Fenster schließen.',
+    notes: `{ $count ->
+      [one] 1 Notiz
+     *[other] { $count } Notizen
+    }`,
+    records: `{ $count ->
+      [one] 1 Eintrag
+     *[other] { $count } Einträge
+    }`,
+    pictures: `{ $count ->
+      [one] 1 Bild
+     *[other] { $count } Bilder
+    }`,
+    files: `{ $count ->
+      [one] 1 Datei
+     *[other] { $count } Dateien
+    }`,
+    willGo: 'Für „{ $folder }“ in „{ $team }“, insgesamt { $size }:',
+    alreadyThere: `{ $count ->
+      [one] Eines ist schon dort, mit demselben Inhalt.
+     *[other] { $count } sind schon dort, mit demselben Inhalt.
+    }`,
+    staying: `{ $count ->
+      [one] Eines braucht Ihren Blick:
+     *[other] { $count } brauchen Ihren Blick:
+    }`,
+    andMore: 'und { $count } weitere',
+    maybeStale: 'Einige Geräte sind offline. Was nur sie haben, bleibt in diesem Team.',
+    sharedFiles: `{ $count ->
+      [one] Eine Datei bleibt auch hier, weil andere Notizen sie verwenden könnten.
+     *[other] { $count } Dateien bleiben auch hier, weil andere Notizen sie verwenden könnten.
+    }`,
+    copied: 'Nach „{ $team }“ kopiert: { $count }.',
+    moved: 'Nach „{ $team }“ verschoben: { $count }.',
+    stopped: 'Angehalten. Bisher nach „{ $team }“ kopiert: { $count }.',
+    undone: 'Rückgängig gemacht.',
+    keptThere: `{ $count ->
+      [one] Eines wurde in „{ $team }“ geändert und bleibt dort.
+     *[other] { $count } wurden in „{ $team }“ geändert und bleiben dort.
+    }`,
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,114 @@
+/** The teams of this device. Switching loads the page anew, so no state of one team reaches another. */
+import { toast } from 'svelte-sonner';
+import type { LocalTeam, Params } from '../../../main/contract/index.ts';
+import { reminderText } from '../../../main/shared/due-text.ts';
+import { closingText } from '../../../main/shared/phrases.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { errorText } from '../../client/error-text.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { announce, isRunning } from './copies.ts';
+import { t } from './messages.ts';
+
+const FIRST = 'first';
+const POLL_MS = 4_000;
+const REMINDERS_MS = 30_000;
+/** Typing that is still unsaved after this time stays as a draft of its team. */
+const SAVE_WAIT_MS = 2_000;
+const SAVE_POLL_MS = 50;
+
+const teamsByApp = new WeakMap<App, Teams>();
+
+export function teamsOf(app: App): Teams {
+  const teams = teamsByApp.get(app) ?? new Teams(app);
+  teamsByApp.set(app, teams);
+  return teams;
+}
+
+export function nameOf({ name }: LocalTeam): string {
+  return name === null ? t('noTeam') : visible(name);
+}
+
+/** The line below a team's name. Empty if the team needs no attention. */
+export function noteOf({ state, name, membership, closing }: LocalTeam): string {
+  if (state !== 'running') return t(state);
+  if (name !== null && (membership === null || membership === 'removed')) return t('left');
+  return closing === null || closing.isSafe ? '' : visible(closingText(closing).words);
+}
+
+export function isRemovable({ id, state, membership }: LocalTeam): boolean {
+  return id !== FIRST && state !== 'starting' && (membership === null || membership === 'removed');
+}
+
+class Teams {
+  /** Empty until loaded. */
+  all = $state.raw<readonly LocalTeam[]>([]);
+  error = $state<string | null>(null);
+  readonly #app: App;
+  #remindedMs = Number.NEGATIVE_INFINITY;
+
+  get current(): LocalTeam | undefined {
+    return this.all.find(({ current }) => current);
+  }
+
+  constructor(app: App) {
+    this.#app = app;
+    app.onEvent(({ type }) => void (type === 'teams' && this.refresh()));
+    app.onReconnect(() => void this.refresh());
+    setInterval(() => void (this.all.length > 1 && !document.hidden && this.refresh()), POLL_MS);
+    void this.refresh().then(() => this.#announceCopies());
+  }
+
+  readonly refresh = oneAtATime(async () => {
+    const list = await this.#app.client.teams({}).catch(() => undefined);
+    if (list === undefined) return;
+    [this.all, this.error] = [list.teams, list.error === undefined ? null : errorText(list.error)];
+    this.#app.otherTeams = list.teams.filter(({ current }) => !current);
+    // The team was taken off the list.
+    if (this.current === undefined) window.location.replace(addressOf(FIRST, ''));
+    else if (!this.#app.desktop.isAvailable) void this.#showReminders();
+  });
+
+  async switchTo(id: string, route = ''): Promise<void> {
+    const { unsavedTyping, desktop } = this.#app;
+    if (desktop.isUploading) return notify('info', t('waitForUploads'));
+    unsavedTyping.saveAll();
+    for (let waitedMs = 0; unsavedTyping.isAny && waitedMs < SAVE_WAIT_MS; waitedMs += SAVE_POLL_MS)
+      await new Promise((resolve) => setTimeout(resolve, SAVE_POLL_MS));
+    window.location.assign(addressOf(id, route));
+  }
+
+  /** Adds a team and shows it. @throws CallError. */
+  async add(params: Params<'addTeam'>): Promise<void> {
+    await this.switchTo((await this.#app.client.addTeam(params)).id);
+  }
+
+  /** Follows the copies that were running when the page loaded. */
+  async #announceCopies(): Promise<void> {
+    if (this.all.length <= 1) return;
+    const { copies } = await this.#app.client.teamCopies({}).catch(() => ({ copies: [] }));
+    for (const copy of copies) if (isRunning(copy) && copy.state !== 'reading') announce(this.#app, copy);
+  }
+
+  /** The desktop app notifies for every team by itself. */
+  async #showReminders(): Promise<void> {
+    if (document.hidden || performance.now() - this.#remindedMs < REMINDERS_MS) return;
+    for (const team of this.#app.otherTeams.filter(({ teamId }) => teamId !== null)) {
+      this.#remindedMs = performance.now();
+      const fresh = await this.#app.client.takeTeamReminders({ team: team.id }).catch(() => undefined);
+      if (fresh === undefined || fresh.count === 0) continue;
+      const { title, body, route } = reminderText(fresh, true);
+      toast.info(t('inTeam', { team: nameOf(team), text: title }), {
+        description: body.replaceAll('\n', '; '),
+        duration: Number.POSITIVE_INFINITY,
+        action: { label: t('open'), onClick: () => void this.switchTo(team.id, route) },
+      });
+    }
+  }
+}
+
+function addressOf(id: string, route: string): string {
+  // In a browser, a page without a team shows the team that serves it, which need not be the first.
+  return id === FIRST && window.ringleaf?.desktop === true ? `/${route}` : `/?team=${id}${route}`;
+}
