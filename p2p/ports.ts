@@ -66,6 +66,8 @@ export const COLUMNS_BUCKET = '.ringleaf-columns';
 export const IDS_BUCKET = '.ringleaf-ids';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
+/** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */
+export const FOLDER_BUCKETS = 'Ringleaf: folder ';
 
 const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([
   COLUMNS_BUCKET,

@@ -1,5 +1,5 @@
 /** The call registry: the calls of all features, and what their handlers need from the member. */
-import { ACCESS_CALLS } from '../access/calls.ts';
+import { ACCESS_CALLS, type AccessHost } from '../access/calls.ts';
 import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
 import { DAILY_BACKUP_CALLS } from '../backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../columns/calls.ts';
@@ -27,7 +27,8 @@ import { TEAM_COPY_CALLS, TEAM_LIST_CALLS, type TeamsHost } from '../teams/calls
 import { TRASH_CALLS, type TrashHost } from '../trash/calls.ts';
 
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
-export type CallHost = BackupHost &
+export type CallHost = AccessHost &
+  BackupHost &
   ColumnsHost &
   DeviceHost &
   EditingHost &

@@ -2,8 +2,9 @@
 import { COLUMNS_BUCKET } from '../../p2p/index.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../contract/api-error.ts';
-import type { ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
+import type { Access, ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
 import { toApiEvent } from '../engine/outcomes.ts';
+import { requireAccess } from '../engine/access.ts';
 import { engineOf } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import { writeKey } from '../files/calls.ts';
@@ -26,6 +27,10 @@ export type Backend = CallHost & {
 export interface Dispatch {
   /** @throws ApiError for every expected failure. */
   call<C extends CallName>(name: C, params: unknown): Promise<Result<C>>;
+  /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
+  require(needed: Access): void;
+  /** For HTTP routes that stream the kept changes. @throws ApiError `NO_TEAM`. */
+  kept(): Backend['session']['kept'];
   /** Runs `get` without encoding the values for JSON. */
   read(params: unknown): Promise<BytesRead>;
   /** Runs `put` with a value in bytes. */
@@ -71,9 +76,15 @@ export function createDispatch(backend: Backend): Dispatch {
     call: <C extends CallName>(name: C, params: unknown): Promise<Result<C>> =>
       measured(name, () => {
         const call: (typeof CALLS)[C] = CALLS[name];
+        const { needs } = call;
+        if (typeof needs === 'string') requireAccess(backend.engine(), needs);
         call.precheck?.(params);
-        return call.handle(backend, checkParams(call.params, params));
+        const checked = checkParams(call.params, params);
+        if (typeof needs === 'function') requireAccess(backend.engine(), needs(checked));
+        return call.handle(backend, checked);
       }),
+    require: (needed) => requireAccess(backend.engine(), needed),
+    kept: () => backend.session.kept,
     read: (params) =>
       measured('get', async () => {
         const checked = checkParams(CALLS.get.params, params);
@@ -101,6 +112,7 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     const stopMirrors = backend.session.mirrors.onChange(() => handler({ type: 'mirrors' }));
     const stopDue = backend.session.reminders.onChange(() => handler({ type: 'due' }));
     const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
+    const stopKept = backend.session.kept.onChange(() => handler({ type: 'members' }));
     const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
     return () => {
       stopSchemas?.();
@@ -109,6 +121,7 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
       stopEngine();
       stopDue();
       stopTrash();
+      stopKept();
       stopJobs();
     };
   };

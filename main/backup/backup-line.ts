@@ -28,6 +28,15 @@ import { decodeManifest } from '../formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../formats/values.ts';
 
+export interface ExportLine {
+  /** Includes the line feed. */
+  readonly text: string;
+  /** Columns and views count as settings. */
+  readonly kind: 'key' | 'settings' | 'part';
+  /** Marks a file whose parts are not all reachable. */
+  readonly isWithoutContents?: true;
+}
+
 export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import-bucket' }> | RecordLine;
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */

@@ -16,6 +16,8 @@ import { bucket, feedParams, flag, key, optional, text, transferParams } from '.
 import { ArchiveImport } from './archive-import.ts';
 import type { ArchivedStores } from './archive.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
+import { keptLines, type KeptSource } from './kept-lines.ts';
+import { exportLines } from './transfer-export.ts';
 import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
 
 export interface BackupHost extends EngineHost {
@@ -25,6 +27,7 @@ export interface BackupHost extends EngineHost {
   readonly session: {
     readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined };
     readonly level: ImportLevel;
+    readonly kept: KeptSource;
   };
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
   exportSheet(engine: Engine, options: SheetSelection): Export;
@@ -50,6 +53,7 @@ export const backupSource = v.strictObject({ file: absolutePath, passphrase: opt
 
 export const BACKUP_CALLS = defineCalls<BackupHost>()({
   startExport: {
+    needs: 'reader',
     params: v.strictObject({
       bucket: optional(bucket),
       format: optional(v.picklist(['csv', 'xlsx', 'zip'])),
@@ -57,19 +61,31 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       reachable: flag,
       kept: flag,
     }),
-    handle(host, { bucket, format, keys, reachable = false }) {
-      const { exports } = host.transfers;
-      if (format === undefined) return exports.add(new ExportTransfer(engineOf(host), bucket, reachable));
+    handle(host, { kept: isKeptOnly, ...selection }) {
+      const { bucket, format, keys, reachable = false } = selection;
+      const [{ exports }, { kept }] = [host.transfers, host.session];
+      if (isKeptOnly === true) {
+        if (Object.keys(selection).length > 0) throw new ApiError('BAD_REQUEST', 'kept: takes no other parameter');
+        return exports.add(new ExportTransfer(() => keptLines(kept)));
+      }
+      if (format === undefined)
+        return exports.add(
+          new ExportTransfer((onStale) =>
+            exportLines(engineOf(host), bucket, { isReachable: reachable, kept, onStale }),
+          ),
+        );
       if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, reachable }));
       if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: a spreadsheet has the records of one');
       return exports.add(host.exportSheet(engineOf(host), { bucket, format, keys }));
     },
   },
   nextExport: {
+    needs: 'reader',
     params: transferParams,
     handle: (host, { transferId }) => host.transfers.exports.use(transferId, (transfer) => transfer.next()),
   },
   stopExport: {
+    needs: 'reader',
     params: transferParams,
     async handle(host, { transferId }) {
       await host.transfers.exports.take(transferId).stop();
@@ -78,6 +94,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
   },
 
   startImport: {
+    needs: 'editor',
     params: v.strictObject({
       dryRun: v.boolean(),
       bringBack: flag,
@@ -104,11 +121,13 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
     },
   },
   feedImport: {
+    needs: 'editor',
     params: feedParams,
     handle: (host, { transferId, bytes, isLast = false }) =>
       host.transfers.imports.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
   },
   stopImport: {
+    needs: 'reader',
     params: transferParams,
     handle: (host, { transferId }) => host.transfers.imports.take(transferId).stop(),
   },

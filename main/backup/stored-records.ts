@@ -2,7 +2,7 @@
  * Reads a data folder or an archived store as a backup, without a running member. Records are not encrypted on disk, so
  * this works even if the device's key is lost.
  *
- * The backup has what an export would have, plus the hints for offline members. Importing it merges by causal context,
+ * The backup has what an export would have, plus the hints for offline members and the kept changes. Importing it merges by causal context,
  * so old values never undo newer ones.
  *
  * From a store that predates collected tombstones, only selected writes are read, with the parts of the files they
@@ -13,8 +13,11 @@ import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import {
+  contextOfToken,
   decodeBucketRecord,
+  difference,
   type ExportOutcome,
+  KEPT_SETTINGS_ROW,
   type KeyRef,
   PARTS_BUCKET,
   type Store,
@@ -147,7 +150,7 @@ interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
 
 /** Settings precede the keys whose placement they determine, and parts precede their files. */
 async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
-  for (const { bytes } of await store.meta('bucket/')) {
+  for (const { bytes } of [...(await store.meta('bucket/')), ...(await store.meta(KEPT_SETTINGS_ROW))]) {
     const { bucket, settings } = decodeBucketRecord(bytes);
     if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
   }
@@ -219,15 +222,16 @@ async function* objects(store: Store, partitions: number): AsyncGenerator<Found>
     let hints: readonly Found[] = [];
     do {
       hints = await store.hints({ target, afterId: hints.at(-1)?.ref.id, limit: PAGE, bytesMax: PAGE_BYTES });
-      for (const hint of hints) if (!(await hasOwnCopy(store, hint.ref))) yield hint;
+      for (const hint of hints) if (!(await isCovered(store, hint))) yield hint;
     } while (hints.length > 0);
   }
 }
 
-/** An intact local copy includes everything in the hint, which can then be skipped. */
-function hasOwnCopy(store: Store, ref: KeyRef): Promise<boolean> {
-  return store.read(ref).then(
-    (object) => object !== undefined,
-    () => false,
-  );
+/** Whether an intact local copy includes everything in the hint. A reader's copy lacks its kept changes. */
+async function isCovered(store: Store, { ref, object }: Found): Promise<boolean> {
+  const own = await store.read(ref).catch(() => undefined);
+  if (own === undefined) return false;
+  const backupOf = storedBackups({ nonce: new Uint8Array(TEAM_NONCE_BYTES) });
+  const contextOf = (bytes: Uint8Array) => contextOfToken(ref.bucket, ref.key, backupOf(ref, bytes)?.context ?? '');
+  return difference(contextOf(object), contextOf(own)).upper.size === 0;
 }

@@ -21,24 +21,18 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { OfflineDevices } from '../engine/away.ts';
-import { isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
+import { keptLines, type KeptSource } from './kept-lines.ts';
+import { type ExportLine, isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
 import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
 import { inBatches } from '../engine/batches.ts';
 
-export interface ExportLine {
-  /** Includes the line feed. */
-  readonly text: string;
-  /** Columns and views count as settings. */
-  readonly kind: 'key' | 'settings' | 'part';
-  /** Marks a file whose parts are not all reachable. */
-  readonly isWithoutContents?: true;
-}
-
 export interface ExportChoice {
   /** Exports whatever is reachable, however few devices are online. */
   readonly isReachable?: boolean;
+  /** Appends the changes that this device has kept since its demotion. */
+  readonly kept?: KeptSource;
   /** Called before the first line if newer writes may be missing, with the devices that may have them. */
   readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
   /**
@@ -74,6 +68,7 @@ export async function* exportLines(
   const lines = bucketLines(engine, names, settings, reading);
   const ofColumns = settings.get(COLUMNS_BUCKET);
   yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
+  if (choice.kept !== undefined) yield* keptLines(choice.kept, only);
 }
 
 async function* bucketLines(

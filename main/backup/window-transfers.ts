@@ -5,7 +5,8 @@ import type { ExportPart, ImportPart, ImportReport } from '../contract/index.ts'
 import type { Engine } from '../engine/engine.ts';
 import { PART_MS, type Transfer } from '../engine/open-transfers.ts';
 import { ByteFeed } from '../formats/byte-feed.ts';
-import { exportLines, type ExportLine } from './transfer-export.ts';
+import type { ExportLine } from './backup-line.ts';
+import type { ExportChoice } from './transfer-export.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
 
 const PART_CHARS = 256 * 1024;
@@ -20,11 +21,8 @@ export class ExportTransfer implements Transfer {
   #missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
   #withoutContents = 0;
 
-  constructor(engine: Engine, bucket: string | undefined, isReachable: boolean) {
-    this.#lines = exportLines(engine, bucket, {
-      isReachable,
-      onStale: (missed) => (this.#missed = { maybeStale: true, ...missed }),
-    });
+  constructor(lines: (onStale: NonNullable<ExportChoice['onStale']>) => AsyncGenerator<ExportLine, void>) {
+    this.#lines = lines((missed) => (this.#missed = { maybeStale: true, ...missed }));
   }
 
   async next(): Promise<ExportPart> {

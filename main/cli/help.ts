@@ -175,7 +175,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   status: { words: '', does: 'show the state of this member' },
   members: { words: '', does: 'list the members of the team', options: ['words'] },
   ring: { words: '', does: 'show which members keep each partition' },
-  invite: { words: '', does: 'make an invite for one device', options: ['expires-in-s', 'list', 'withdraw'] },
+  invite: { words: '', does: 'make an invite for one device', options: ['access', 'expires-in-s', 'list', 'withdraw'] },
   join: { words: 'INVITE', does: 'join a team', options: ['person'] },
   near: {
     words: '[TEAM]',
@@ -185,6 +185,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   },
   admit: {
     words: '',
+    options: ['access'],
     does: 'let a device nearby in, after comparing words',
     more: 'It ends once somebody is in, after ten minutes, or with Ctrl-C.',
   },
@@ -195,6 +196,22 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   },
   leave: { words: '', does: 'hand over all data, then leave the team', options: ['force'] },
   remove: { words: 'MEMBER', does: 'take out a member that will not come back, by its id or name' },
+  access: {
+    words: '[MEMBER] [ACCESS]',
+    does: 'show or change who may do what',
+    options: ['force'],
+    more: `  ringleaf access                 show everybody's access
+  ringleaf access on              switch access on, for good; this device becomes the administrator
+  ringleaf access MEMBER ACCESS   make a member an admin, editor or reader
+
+With --force, nobody waits for a new reader to hand over its teammates' writes.`,
+  },
+  kept: {
+    words: '',
+    does: 'list or save what this device wrote before it became a reader',
+    options: ['file', 'discard'],
+    more: 'An editor adds the saved file to the team with "ringleaf import FILE".',
+  },
   repair: { words: '[BUCKET]', does: 'compare all copies now', options: ['bucket'] },
   doctor: { words: '', does: 'say why it does not sync, and what to do' },
   dial: { words: 'HOST:PORT', does: 'connect to a device by its address', options: ['forget'] },
@@ -311,6 +328,8 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   list: ['', 'list the invites of this device'],
   stop: ['', 'stop; the files and the keys stay'],
   answer: ['WORD', 'restore brings missing files back; delete deletes them in the team too'],
+  access: ['ACCESS', 'what the new device may do: admin, editor (default) or reader'],
+  discard: ['', 'delete the kept changes for good, after saving them if --file is given'],
   withdraw: ['ID', 'take an invite back'],
   name: ['N', 'what this device is called'],
   person: ['P', 'who works at it; "" for nobody'],

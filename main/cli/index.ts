@@ -75,6 +75,8 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Command>>> = {
   names: async () => (await team()).names,
   leave: async () => (await team()).leave,
   remove: async () => (await team()).remove,
+  access: async () => (await import('./access-commands.ts')).access,
+  kept: async () => (await import('./access-commands.ts')).kept,
   export: async () => (await transfer()).exportAll,
   import: async () => (await transfer()).importAll,
   backups: async () => (await import('./backup-commands.ts')).backups,

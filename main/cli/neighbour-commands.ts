@@ -153,7 +153,11 @@ async function failureOf(call: Invocation): Promise<string | undefined> {
 /** Returns whether the device was admitted. It may have disconnected in the meantime. */
 async function answer(call: Invocation, member: string, isWelcome: boolean): Promise<boolean> {
   try {
-    await call.client.json({ method: 'POST', path: at('door', 'answer'), body: JSON.stringify({ member, isWelcome }) });
+    await call.client.json({
+      method: 'POST',
+      path: at('door', 'answer'),
+      body: JSON.stringify({ member, isWelcome, access: call.option('access') }),
+    });
     return isWelcome;
   } catch (error) {
     if (!(error instanceof CliError) || error.exitCode !== 2) throw error;

@@ -49,6 +49,8 @@ export const OPTIONS = {
   undo: { type: 'string' },
   stop: { type: 'boolean' },
   answer: { type: 'string' },
+  access: { type: 'string' },
+  discard: { type: 'boolean' },
   withdraw: { type: 'string' },
   name: { type: 'string' },
   person: { type: 'string' },
@@ -72,6 +74,7 @@ export type OptionName = Exclude<
   | 'yes'
   | 'force'
   | 'forget'
+  | 'discard'
   | 'stop'
   | 'words'
   | 'list'

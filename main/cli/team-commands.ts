@@ -130,6 +130,7 @@ export function status(call: Invocation): Promise<ExitCode> {
         ['partitions', now.counts.partitions],
         ['members', `${now.counts.alive} of ${now.counts.members} alive`],
         ...levelRows(now),
+        ...accessRows(now),
         ['hints', now.hints],
         ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
         ['last repair round', now.antiEntropy.lastRound],
@@ -144,6 +145,14 @@ export function status(call: Invocation): Promise<ExitCode> {
       ],
     ),
   );
+}
+
+function accessRows({ teamAccess: { enabled, own, hasCopy, kept } }: Status): readonly (readonly [string, string])[] {
+  if (!enabled) return [];
+  return [
+    ['access', hasCopy ? own : `${own}, still fetching its copy`],
+    ...(kept === 0 ? [] : [['kept changes', `${kept}: see "ringleaf kept"`] as const]),
+  ];
 }
 
 function levelRows({ level, version }: Status): readonly (readonly [string, string | number])[] {
@@ -229,12 +238,15 @@ export function invite(call: Invocation): Promise<ExitCode> {
     return show<readonly InviteInfo[]>(call, { method: 'DELETE', path: at('invites', withdrawn) }, invitesTable);
   if (call.list) return show<readonly InviteInfo[]>(call, { path: at('invites') }, invitesTable);
   const expires = call.option('expires-in-s');
-  const body = JSON.stringify(expires === undefined ? {} : { expiresInS: Number(expires) });
+  const body = JSON.stringify({
+    ...(expires !== undefined && { expiresInS: Number(expires) }),
+    access: call.option('access'),
+  });
   return show<NewInvite>(call, { method: 'POST', path: at('invites'), body }, (made) => `${made.invite}\n`);
 }
 
 function invitesTable(all: readonly InviteInfo[]): string {
-  const rows = all.map(({ inviteId, madeAt, expiresAt, used, tooOldAt }) => [
+  const rows = all.map(({ inviteId, madeAt, expiresAt, used, tooOldAt, access }) => [
     inviteId,
     used === null
       ? `open${tooOldAt === undefined ? '' : '; refused a release that is too old'}`
@@ -242,8 +254,9 @@ function invitesTable(all: readonly InviteInfo[]): string {
     madeAt,
     expiresAt,
     used?.at,
+    access,
   ]);
-  return table(['invite', 'state', 'made', 'expires', 'used'], rows);
+  return table(['invite', 'state', 'made', 'expires', 'used', 'access'], rows);
 }
 
 export function join(call: Invocation): Promise<ExitCode> {
@@ -281,17 +294,20 @@ export async function leave(call: Invocation): Promise<ExitCode> {
   return answer.status === 'left' ? 0 : 4;
 }
 
-/** Removes a member by id or by unique name. */
 export async function remove(call: Invocation): Promise<ExitCode> {
-  const wanted = call.word(0, 'MEMBER (its id or name)');
+  const path = at('members', await memberIdOf(call, call.word(0, 'MEMBER (its id or name)')), 'remove');
+  return show<MemberInfo>(call, { method: 'POST', path }, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
+}
+
+/** Finds a member by id or by unique name. */
+export async function memberIdOf(call: Invocation, wanted: string): Promise<string> {
   const all = (await call.client.json({ path: at('members') })) as readonly MemberInfo[];
   const named = all.filter(
     ({ memberId, name, status: now }) =>
       memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
   );
   if (named.length > 1) throw new CliError(1, `${named.length} members are called ${wanted}: give the id`);
-  const ask: MemberRequest = { method: 'POST', path: at('members', named[0]?.memberId ?? wanted, 'remove') };
-  return show<MemberInfo>(call, ask, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
+  return named[0]?.memberId ?? wanted;
 }
 
 export async function watch(call: Invocation): Promise<ExitCode> {
@@ -315,7 +331,7 @@ async function showPage(call: Invocation, ask: MemberRequest, toText: (page: Key
   return 0;
 }
 
-async function show<T>(call: Invocation, ask: MemberRequest, toText: (answer: T) => string): Promise<ExitCode> {
+export async function show<T>(call: Invocation, ask: MemberRequest, toText: (answer: T) => string): Promise<ExitCode> {
   const answer = await call.client.json(ask);
   call.out(call.json ? `${JSON.stringify(answer)}\n` : toText(answer as T));
   return 0;

@@ -19,21 +19,25 @@ const QUORUM = { withQuorum: true };
 
 export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
   schema: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     phone: true,
     handle: (host, params) => host.session.localSchema(params.bucket),
   },
   changeSchema: {
+    needs: 'editor',
     params: v.strictObject({ bucket, changes: valid.changes }),
     phone: true,
     handle: (host, params) => changeSchema(engineOf(host), params.bucket, params.changes),
   },
   columns: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/columns', summary: 'Read the columns of a bucket' },
     handle: async (host, params) => ({ columns: (await readSchema(engineOf(host), params.bucket, QUORUM)).columns }),
   },
   setColumns: {
+    needs: 'editor',
     params: v.strictObject({ bucket, columns: valid.columns }),
     http: {
       method: 'PUT',
@@ -47,11 +51,13 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     },
   },
   views: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/views', summary: 'Read the saved views of a bucket' },
     handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
   },
   setViews: {
+    needs: 'editor',
     params: v.strictObject({ bucket, views: valid.views }),
     http: {
       method: 'PUT',

@@ -13,6 +13,7 @@ import {
 import { ApiError } from '../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../contract/index.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
+import { isReader } from '../engine/access.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { inKeyOrder } from '../engine/key-order.ts';
@@ -56,7 +57,8 @@ export async function readLocalSchema(
 ): Promise<TableSchema> {
   const query = { bucket: COLUMNS_BUCKET, prefix: bucket, after: undefined, limit: 1, conflictsOnly: false };
   const [first] = await store.list(query);
-  return first?.key === bucket || engine.standing().status !== 'up' ? readSchema(engine, bucket) : EMPTY_SCHEMA;
+  const { status, hasCopy } = engine.standing();
+  return first?.key === bucket || status !== 'up' || !hasCopy ? readSchema(engine, bucket) : EMPTY_SCHEMA;
 }
 
 /** Lists the folders that have columns or views, from this device's copy. */
@@ -112,9 +114,9 @@ export function updateSchema(
  * Joins siblings as soon as they meet, because older releases would ask their users to choose one.
  * @returns A function that stops it.
  */
-export function keepJoined(engine: SchemaEngine & Pick<Engine, 'onConflict'>, log: Log): () => void {
+export function keepJoined(engine: SchemaEngine & Pick<Engine, 'onConflict' | 'standing'>, log: Log): () => void {
   return engine.onConflict(({ bucket, key }) => {
-    if (bucket !== COLUMNS_BUCKET) return;
+    if (bucket !== COLUMNS_BUCKET || isReader(engine)) return;
     joinSiblings(engine, key).catch((error: unknown) => log('warn', 'Columns could not be merged.', { err: error }));
   });
 }

@@ -3,12 +3,12 @@ import type { Phrase } from './phrase.ts';
 /**
  * Whether this device's writes are on enough other machines to turn it off. Enough is the bucket's `w`, or all other
  * machines if there are fewer.
- * - `safe`: all writes are replicated, and no hints are queued.
+ * - `safe`: all writes are replicated, and no hints are queued. A reader makes no writes.
  * - `covered`: all writes are replicated, but hints for offline members are queued.
  * - `saving`: some writes are being replicated, or a saved working copy is being stored.
- * - `waiting`: some writes are on too few machines, or all other members are still joining.
+ * - `waiting`: some writes are on too few machines, all other members are still joining, or a demoted device hands over.
  * - `here-only`: some writes are on no other machine.
- * - `alone`: this device is the only member, or is in no team.
+ * - `alone`: this device is the only member that may write, or is in no team.
  * - `unstored`: a program has saved a working copy, and storing that save has failed.
  * - `read-only`: the disk rejects writes.
  */

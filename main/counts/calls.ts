@@ -10,6 +10,7 @@ export interface CountsHost {
 
 export const COUNT_CALLS = defineCalls<CountsHost>()({
   movements: {
+    needs: 'reader',
     params: v.strictObject({ ...keyName, limit: optional(integer(1, 1_000)) }),
     http: {
       method: 'GET',

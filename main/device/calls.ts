@@ -39,6 +39,7 @@ const keyChoice = v.pipe(
 
 export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   rename: {
+    needs: 'reader',
     params: v.strictObject({ name: optional(title()), person: optional(person) }),
     http: { method: 'PUT', path: '/v1/names', summary: 'Set the names of this device and its user' },
     async handle(host, change) {
@@ -47,6 +48,7 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
     },
   },
   protectKey: {
+    needs: 'reader',
     params: keyChoice,
     http: {
       method: 'PUT',
@@ -57,11 +59,13 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
     handle: (host, choice) => host.protectKey(choice),
   },
   phones: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/phones', summary: 'List the phones' },
     handle: (host) => host.phones.list(),
   },
   addPhone: {
+    needs: 'reader',
     params: v.strictObject({
       name: title(),
       host: optional(v.pipe(v.string(), v.ip('an IP address'))),
@@ -71,6 +75,7 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
     handle: (host, phone) => host.phones.add(phone),
   },
   changePhone: {
+    needs: 'reader',
     params: v.strictObject({ phoneId: hexId(16), readOnly: v.boolean() }),
     http: {
       method: 'PUT',
@@ -81,6 +86,7 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
     handle: (host, { phoneId, readOnly }) => host.phones.setReadOnly(phoneId, readOnly),
   },
   removePhone: {
+    needs: 'reader',
     params: v.strictObject({ phoneId: hexId(16) }),
     http: {
       method: 'DELETE',

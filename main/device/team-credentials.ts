@@ -12,6 +12,8 @@ export interface StoredCredentials {
   /** The founder starts as `up`. A joining member fetches its partitions first. */
   readonly firstStatus: OwnStatus;
   readonly introduced: readonly MemberRecord[];
+  /** The encoded access log. It is absent or empty while access is off. */
+  readonly statements?: Uint8Array;
 }
 
 const credentialsSchema = v.object({
@@ -19,14 +21,22 @@ const credentialsSchema = v.object({
   firstStatus: v.picklist(['joining', 'up']),
   admission: v.object({ by: v.string(), at: v.number(), signature: v.string() }),
   introduced: v.string(),
+  statements: v.exactOptional(v.string()),
 });
 
-export function encodeCredentials({ team, admission, firstStatus, introduced }: StoredCredentials): Uint8Array {
+export function encodeCredentials({
+  team,
+  admission,
+  firstStatus,
+  introduced,
+  statements,
+}: StoredCredentials): Uint8Array {
   const form: v.InferOutput<typeof credentialsSchema> = {
     team: toText(encodeTeam(team)),
     firstStatus: firstStatus === 'up' ? 'up' : 'joining',
     admission: { by: admission.by, at: admission.at, signature: toText(admission.signature) },
     introduced: toText(encodeRecords(introduced)),
+    ...(statements !== undefined && statements.length > 0 && { statements: toText(statements) }),
   };
   return Buffer.from(JSON.stringify(form));
 }
@@ -39,6 +49,7 @@ export function decodeCredentials(bytes: Uint8Array): StoredCredentials {
     firstStatus: form.firstStatus,
     admission: { ...form.admission, signature: toBytes(form.admission.signature) },
     introduced: decodeTeamRecords(toBytes(form.introduced)),
+    ...(form.statements !== undefined && { statements: toBytes(form.statements) }),
   };
 }
 
@@ -57,10 +68,11 @@ export function admitJoiner(
   signer: Signer,
   joiner: MemberId,
   introduced: readonly MemberRecord[],
+  statements?: Uint8Array,
 ): Uint8Array {
   const known = introduced.find(({ member, status }) => member === joiner && status !== 'removed');
   const admission = known?.admission ?? admitMember(team, signer, joiner, Date.now());
-  return encodeCredentials({ team, admission, firstStatus: 'joining', introduced });
+  return encodeCredentials({ team, admission, firstStatus: 'joining', introduced, ...(statements && { statements }) });
 }
 
 function toText(bytes: Uint8Array): string {

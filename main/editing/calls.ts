@@ -25,6 +25,7 @@ const name = {
 
 export const EDITING_CALLS = defineCalls<EditingHost>()({
   edit: {
+    needs: 'editor',
     params: v.strictObject({ ...name, waitMs: optional(timeoutMs) }),
     http: {
       method: 'POST',
@@ -38,6 +39,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     handle: (host, { waitMs, ...params }) => host.editing.open(params, waitMs),
   },
   edits: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -48,6 +50,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     handle: (host) => ({ copies: host.editing.list() }),
   },
   endEdit: {
+    needs: 'reader',
     params: v.strictObject(name),
     http: {
       method: 'DELETE',
@@ -59,6 +62,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     handle: async (host, params) => ({ copies: await host.editing.end(params) }),
   },
   keepBoth: {
+    needs: 'editor',
     params: v.strictObject({ ...name, dot, others: optional(list(dot, SIBLINGS_MAX)) }),
     http: {
       method: 'POST',

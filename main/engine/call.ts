@@ -4,11 +4,13 @@
  */
 import type * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
-import type { CallName, ErrorCode, Params, Result } from '../contract/index.ts';
+import type { Access, CallName, ErrorCode, Params, Result } from '../contract/index.ts';
 import type { Engine } from './engine.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface Call<Name extends CallName, Host, Schema extends v.GenericSchema> {
+  /** The least access that the call needs. The dispatcher checks it before `handle`, and for read-only phones. */
+  readonly needs: Access | ((params: v.InferOutput<Schema>) => Access);
   /** Validates and converts the parameters. */
   readonly params: Schema;
   /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
@@ -16,7 +18,12 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
   readonly handle: (host: Host, params: v.InferOutput<Schema>) => Result<Name> | Promise<Result<Name>>;
   readonly http?: JsonRoute<Name>;
   /** Allows the call on phones. A function also removes what a phone must not see from the result. */
-  readonly phone?: true | ((result: Result<Name>, phone: { readonly name: string }) => Result<Name>);
+  readonly phone?: true | ((result: Result<Name>, phone: Phone) => Result<Name>);
+}
+
+export interface Phone {
+  readonly name: string;
+  readonly isReadOnly: boolean;
 }
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';

@@ -2,6 +2,7 @@
  * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
  * implementations, and tests bind their own.
  */
+import type { Access } from '../contract/access.ts';
 import type { DialOutcome, NetworkObservations, RelayFacts } from '../contract/doctor-facts.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import type {
@@ -36,6 +37,9 @@ import type { PairingPrompt, PairingApprover, PairingEnd, PairingRequest } from 
 
 export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
+  readonly access: Access;
+  /** The member was made a reader, and still hands its teammates' writes to the new owners. */
+  readonly isHandingOver: boolean;
   readonly liveness: Liveness;
   readonly heartbeat: number;
   /**
@@ -92,11 +96,12 @@ export interface Engine {
     readonly lowDisks?: readonly string[];
     readonly lowPeerDisks?: readonly string[];
   };
-  /** `joining` lists other members that are still fetching their partitions. */
+  /** `joining` lists other members that are still fetching their partitions. `members` includes the `readers`. */
   overview(): {
     readonly partitionsOwned: number;
     readonly alive: number;
     readonly members: number;
+    readonly readers: number;
     readonly joining: readonly MemberId[];
   };
   /** Keys that other members are merging. */
@@ -141,9 +146,11 @@ export interface Membership {
   readonly engine: Engine;
   readonly ownership: Ownership;
   records(): readonly MemberRecord[];
+  /** The encoded access log. It is empty while access is off. */
+  statements(): Uint8Array;
   /** Whether this member may admit the device. `again` means that it was a member before. */
   mayAdmit(joiner: MemberId): 'never' | 'first' | 'again';
-  /** The inviter's answer to a joiner that proved its invite: team, admission, member records. */
+  /** The inviter's answer to a joiner that proved its invite: team, admission, member records, access log. */
   admit(joiner: MemberId, request: Uint8Array): Uint8Array;
   attach(transport: Transport, addresses: readonly string[]): void;
   /** Announces this device's new addresses. */
@@ -215,10 +222,12 @@ export interface InviteText {
   readonly expiresAt: number;
   /** The level that a release needs to read the invite. */
   readonly level: number;
+  /** What the invite grants, for the joiner's information. Absent while access is off. */
+  readonly access?: Access;
 }
 
 export type InviteReading =
-  | ({ readonly ok: true } & Pick<InviteText, 'teamId' | 'teamName' | 'inviter' | 'expiresAt'>)
+  | ({ readonly ok: true } & Pick<InviteText, 'teamId' | 'teamName' | 'inviter' | 'expiresAt' | 'access'>)
   | { readonly ok: false; readonly message: string };
 
 /** An inviter's answer to a device that joins. */
@@ -277,8 +286,8 @@ export interface Parts {
   readCharter(bytes: Uint8Array, identity: Identity): TeamCredentials | undefined;
   /** Decodes the team without checking whom the credentials admit. */
   teamOf(charter: Uint8Array): Team;
-  /** Returns the credentials with updated member records. */
-  introduce(charter: TeamCredentials, records: readonly MemberRecord[]): TeamCredentials;
+  /** Returns the credentials with updated member records and access log. */
+  introduce(charter: TeamCredentials, records: readonly MemberRecord[], statements: Uint8Array): TeamCredentials;
   /** Returns the credentials for rejoining with an empty store. */
   reenter(charter: TeamCredentials, identity: Identity): TeamCredentials;
   /** Verifies the inviter's answer. @throws if it does not match the invite. */

@@ -1,6 +1,5 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
-import { isInternalBucket } from '../../p2p/index.ts';
-import { isRelayMark } from '../../p2p/index.ts';
+import { isActive, isInternalBucket, isRelayMark } from '../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -22,6 +21,7 @@ import { ApiError } from '../contract/api-error.ts';
 import { readText } from '../formats/charset.ts';
 import { toCursor } from '../formats/cursor.ts';
 import type {
+  Access,
   ApiEvent,
   ConflictPage,
   HistoryResult,
@@ -38,6 +38,7 @@ import type {
 import { memberWords } from '../formats/member-words.ts';
 import { toTypingWindow } from '../formats/unsaved.ts';
 import { encodeValue, MOVED_TYPE } from '../formats/values.ts';
+import { t as accessText } from '../shared/messages/access.ts';
 import { t } from '../shared/messages/errors.ts';
 
 /** A member's device name and user name. Empty until its record arrives. */
@@ -92,14 +93,14 @@ function refusalError(refusal: Refusal): ApiError {
   switch (refusal.kind) {
     case 'bad-request':
       return new ApiError(refusal.code, refusal.message);
+    case 'forbidden':
+      return new ApiError('FORBIDDEN', accessText.phrase('forbidden', { reason: refusal.message }));
     case 'too-large':
       return new ApiError('VALUE_TOO_LARGE', t.phrase('writeTooLarge', { reason: refusal.message }));
     case 'overloaded':
       return new ApiError('OVERLOADED', t.phrase('overloaded', { reason: refusal.message }));
     case 'read-only':
       return new ApiError('STORE_READ_ONLY', t.phrase('diskReadOnly', { reason: refusal.message }));
-    case 'forbidden':
-      return new ApiError('FORBIDDEN', refusal.message);
     case 'quarantined':
       return new ApiError('QUARANTINED', t.phrase('quarantined', { reason: refusal.message }));
     case 'unreachable':
@@ -259,12 +260,14 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     person: record.person ?? null,
     words: memberWords(record.member),
     role: record.member === founder ? 'founder' : 'member',
-    access: 'admin',
+    access: snapshot.access,
+    ...(snapshot.isHandingOver && { handingOver: true }),
+    ...(record.removal !== undefined && isActive(record.status) && { removalAskedBy: record.removal.by }),
     machine: record.machine,
     zone: record.zone ?? null,
     weight: record.weight,
     status: record.status,
-    removed: record.removal === undefined ? null : toRemovedBy(record.removal, whoIs),
+    removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
     heartbeat,
     lastHeardMs: lastHeardMs ?? null,
@@ -282,15 +285,16 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
 }
 
 export function toInviteInfo(
-  { inviteId, madeAt, expiresAt, usedBy, usedAt, tooOldAt }: InviteRecord,
+  { inviteId, madeAt, expiresAt, usedBy, usedAt, tooOldAt, access }: InviteRecord,
   whoIs: WhoIs,
+  defaultAccess: Access,
 ): InviteInfo {
   const isoOrNull = (wallMs: number | null): string | null => (wallMs === null ? null : toIso(wallMs));
   return {
     inviteId,
     madeAt: isoOrNull(madeAt),
     expiresAt: toIso(expiresAt),
-    access: 'admin',
+    access: access ?? defaultAccess,
     used: usedBy === null ? null : { ...toBy(usedBy, whoIs), at: isoOrNull(usedAt) },
     ...(tooOldAt !== undefined && { tooOldAt: toIso(tooOldAt) }),
   };
@@ -367,4 +371,6 @@ export interface InviteRecord {
   readonly usedAt: number | null;
   /** When a device was last refused because its release is too old. */
   readonly tooOldAt?: number;
+  /** Absent if the invite was issued while access was off. */
+  readonly access?: Access;
 }

@@ -24,6 +24,7 @@ function withoutPhrase({ error, ...run }: FolderExport): object {
 
 export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   startFolderExport: {
+    needs: 'reader',
     params: v.strictObject({
       bucket: optional(bucket),
       dir: text(PATH_CHARS_MAX),
@@ -34,6 +35,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
     handle: (host, params) => host.folderExports.start({ engine: engineOf(host), files: host.session.files }, params),
   },
   folderExports: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -44,6 +46,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
     handle: (host) => ({ exports: host.folderExports.list() }),
   },
   awaitFolderExport: {
+    needs: 'reader',
     params: byId,
     http: {
       method: 'GET',
@@ -55,6 +58,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
     handle: (host, { id }) => host.folderExports.progress(id),
   },
   stopFolderExport: {
+    needs: 'reader',
     params: byId,
     http: {
       method: 'POST',

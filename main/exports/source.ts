@@ -55,7 +55,9 @@ export interface Team {
 }
 
 export function isOneOffline(engine: Engine): boolean {
-  return engine.members().some(({ record, liveness }) => record.status === 'up' && liveness !== 'alive');
+  return engine
+    .members()
+    .some(({ record, liveness, access }) => record.status === 'up' && access !== 'reader' && liveness !== 'alive');
 }
 
 /** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */

@@ -4,6 +4,7 @@
  */
 import type { StoredValue } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
+import { isReader } from '../engine/access.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import type { Files } from '../files/files.ts';
 import { readStoredText, storeText } from '../files/stored-texts.ts';
@@ -13,7 +14,7 @@ import { Extractor, type Job } from './extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 
 export interface FileTextsInit {
-  readonly engine: Pick<Engine, 'members' | 'ownersOf'>;
+  readonly engine: Pick<Engine, 'members' | 'ownersOf' | 'standing'>;
   readonly files: Pick<Files, 'parts' | 'read'>;
   readonly self: string;
   readonly log: Log;
@@ -47,7 +48,7 @@ export class FileTexts implements TextSource {
     if (stored !== undefined || waitedMs < this.#turnOf(name, value.writtenBy) * TURN_MS) return stored;
     const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind) });
     // Another device may have the time or the memory that this one lacked.
-    if (text !== undefined) await storeText(parts, manifest, text);
+    if (text !== undefined && !isReader(this.#init.engine)) await storeText(parts, manifest, text);
     return text ?? '';
   }
 

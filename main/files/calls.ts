@@ -56,11 +56,13 @@ const upload = { uploadId: writeId, fileId: optional(fileId), generation: option
 
 export const FILE_CALLS = defineCalls<FilesHost>()({
   folderFiles: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/files', summary: 'Read the size and limit of a bucket’s files' },
     handle: (host, { bucket }) => host.session.files.folders.usage(bucket),
   },
   limitFiles: {
+    needs: 'admin',
     params: v.strictObject({ bucket, bytesMax: v.nullable(integer(0, Number.MAX_SAFE_INTEGER)) }),
     http: { method: 'PUT', path: '/v1/buckets/:bucket/files', summary: 'Limit the size of a bucket’s files' },
     async handle(host, { bucket, bytesMax }) {
@@ -70,6 +72,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   beginFile: {
+    needs: 'editor',
     params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: flag }),
     phone: true,
     async handle(host, { uploadId, size, cutsByContent, ...name }) {
@@ -86,6 +89,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   putPart: {
+    needs: 'editor',
     params: v.strictObject({
       ...keyName,
       ...upload,
@@ -105,6 +109,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   putFile: {
+    needs: 'editor',
     params: v.strictObject({
       ...keyName,
       ...writeOptions,
@@ -133,6 +138,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   readFile: {
+    needs: 'reader',
     params: v.strictObject({ ...keyName, dot, offset: byteCount, length: optional(byteCount), asText: flag }),
     phone: true,
     async handle(host, { dot, offset, length = Infinity, asText = false, ...name }) {
@@ -145,6 +151,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     },
   },
   linkFile: {
+    needs: 'reader',
     params: v.strictObject({ ...keyName, dot }),
     handle: (host, { dot, ...name }) => ({ path: host.links.make(name, dot) }),
   },

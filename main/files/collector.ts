@@ -61,6 +61,8 @@ export class Collector {
 
   /** Checks each file that is assigned to this member. */
   async sweep(): Promise<void> {
+    const { engine, self } = this.#init;
+    if (engine.members().some(({ record, access }) => record.member === self && access === 'reader')) return;
     await this.#collect(this.#assigned(), false);
   }
 
@@ -160,7 +162,9 @@ export class Collector {
   #isMine(id: string): boolean {
     const { engine, self, wallMs } = this.#init;
     const turn = Math.floor(wallMs() / HOUR_MS);
-    const alive = engine.members().filter(({ record, liveness }) => record.status === 'up' && liveness === 'alive');
+    const alive = engine
+      .members()
+      .filter(({ record, liveness, access }) => record.status === 'up' && liveness === 'alive' && access !== 'reader');
     const ranked = alive.map(({ record: { member } }) => ({
       member,
       rank: createHash('sha256').update(`${id} ${turn} ${member}`).digest('hex'),

@@ -1,5 +1,6 @@
 /** Finds the files among a key's siblings and retained versions, and the devices that could know of more. */
 import type { KeyName } from '../contract/index.ts';
+import { mayHoldWrites } from '../engine/access.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
@@ -63,6 +64,7 @@ export function offlineMembers({ engine, self }: SweeperInit): Set<string> {
     engine
       .members()
       .filter(({ record, liveness }) => !GONE.has(record.status) && liveness !== 'alive' && record.member !== self)
+      .filter(mayHoldWrites)
       .map(({ record }) => record.member),
   );
 }

@@ -45,11 +45,13 @@ const restoring = (host: WriteHost) => keepingFiles(engineOf(host), host.session
 export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
   history: {
+    needs: 'reader',
     params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
     phone: true,
     handle: (host, params) => readHistory(engineOf(host), params),
   },
   deleteRecord: {
+    needs: 'editor',
     params: v.strictObject({
       ...keyName,
       seen: optional(v.strictObject({ context, dots: v.array(dot) })),
@@ -59,6 +61,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     handle: (host, params) => deleteRecord(recordApi(host), params),
   },
   undelete: {
+    needs: 'editor',
     params: v.strictObject(keyName),
     http: {
       method: 'POST',
@@ -74,11 +77,13 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     handle: (host, name) => undelete({ ...recordApi(host), links: host.session.links }, name),
   },
   restoreVersion: {
+    needs: 'editor',
     params: v.strictObject({ ...putParams.entries, text: optional(v.string()) }),
     phone: true,
     handle: (host, params) => restoreVersion({ ...recordApi(host), links: host.session.links }, params),
   },
   restoreBucket: {
+    needs: 'editor',
     params: v.strictObject({ bucket, at: pastTime, prefix: optional(prefix), dryRun: flag }),
     http: {
       method: 'POST',
@@ -89,6 +94,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     handle: (host, params) => restoreBucket(restoring(host), { prefix: '', dryRun: false, ...params }),
   },
   restorePart: {
+    needs: 'editor',
     params: v.strictObject({
       bucket,
       at: pastTime,
@@ -99,6 +105,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
     handle: (host, params) => restorePart(restoring(host), params),
   },
   undoRestore: {
+    needs: 'editor',
     params: v.strictObject({ bucket, restored: list(restoredKey, RESTORED_MAX) }),
     handle: (host, { bucket, restored }) => undoRestore(restoring(host), bucket, restored),
   },

@@ -31,7 +31,7 @@ export class Ids {
     issuing.set(engine, this.#running);
   }
 
-  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value. */
+  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or if a reader would have to issue it. */
   idOf(name: KeyName): Promise<string | null> {
     const slot = logOf(name);
     const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));
@@ -129,7 +129,12 @@ async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
     if (record.state === 'found' && isSameKey(record, name)) return id;
   }
   const id = spellRecordId(randomBytes(RANDOM_LETTERS));
-  await registry.create();
-  await registry.write(id, sightingOf(name, read, live));
-  return id;
+  try {
+    await registry.create();
+    await registry.write(id, sightingOf(name, read, live));
+    return id;
+  } catch (error) {
+    if (hasCode(error, 'FORBIDDEN')) return null;
+    throw error;
+  }
 }

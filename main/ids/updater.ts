@@ -14,6 +14,8 @@ import { eachLimit } from '../shared/each-limit.ts';
 export interface UpdaterInit {
   readonly engine: IdEngine & Pick<Engine, 'onKeyChange' | 'onNotice' | 'ownersOf'>;
   readonly self: string;
+  /** Changes are ignored while this returns true. */
+  readonly isPaused?: () => boolean;
   /** Starts a timer and returns a function that cancels it. */
   readonly after: (ms: number, run: () => void) => () => void;
   readonly failed: (error: unknown) => void;
@@ -117,7 +119,7 @@ export class IdUpdater {
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
-    if (this.#isStopped) return;
+    if (this.#isStopped || this.#init.isPaused?.() === true) return;
     await work().catch((error: unknown) => {
       if (!this.#isStopped) this.#init.failed(error);
     });

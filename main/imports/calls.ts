@@ -47,10 +47,12 @@ function start({ session: { imports } }: ImportsHost, id: string, work: (job: Im
 
 export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   openFileImport: {
+    needs: 'editor',
     params: v.strictObject({ ...target, paths: optional(paths) }),
     handle: (host, params) => host.session.imports.create({ ...params, fallback: true, makesFolders: true }).info,
   },
   startFileImport: {
+    needs: 'editor',
     params: v.strictObject({ ...target, paths, dryRun: flag, fallback: flag }),
     http: {
       method: 'POST',
@@ -62,6 +64,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       start(host, host.session.imports.create(params).info.id, (job) => (dryRun === true ? job.preview() : job.run())),
   },
   uploadFileImport: {
+    needs: 'editor',
     params: v.strictObject({ ...byId.entries, files: list(uploadedFile, UPLOADS_MAX) }),
     async handle(host, { id, files }) {
       const job = host.session.imports.get(id);
@@ -70,15 +73,18 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
     },
   },
   previewFileImport: {
+    needs: 'editor',
     params: v.strictObject({ ...byId.entries, bucket: optional(bucket), prefix: optional(prefix) }),
     handle: (host, { id, ...chosen }) => start(host, id, (job) => job.preview(chosen)),
   },
   runFileImport: {
+    needs: 'editor',
     params: byId,
     http: action('run', 'Write a previewed import, or continue a stopped one'),
     handle: (host, { id }) => start(host, id, (job) => job.run()),
   },
   awaitFileImport: {
+    needs: 'reader',
     params: byId,
     http: {
       method: 'GET',
@@ -94,6 +100,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
     },
   },
   fileImports: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -104,11 +111,13 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
     handle: (host) => ({ imports: host.session.imports.list() }),
   },
   stopFileImport: {
+    needs: 'reader',
     params: byId,
     http: action('stop', 'Stop an import'),
     handle: ({ session: { imports } }, { id }) => imports.stop(imports.get(id)),
   },
   undoFileImport: {
+    needs: 'editor',
     params: byId,
     http: action('undo', 'Start undoing an import'),
     handle: (host, { id }) => start(host, id, (job) => job.undo()),

@@ -38,6 +38,7 @@ const job = v.strictObject({ id: hexId(16) });
 
 export const JOB_CALLS = defineCalls<JobsHost>()({
   move: {
+    needs: 'editor',
     params: moveItem,
     http: {
       method: 'POST',
@@ -58,6 +59,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     },
   },
   startMove: {
+    needs: 'editor',
     params: v.strictObject({ items: list(moveItem, ITEMS_MAX) }),
     http: {
       method: 'POST',
@@ -70,6 +72,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, { items }) => host.session.jobs.startMove(items),
   },
   startDeletion: {
+    needs: 'editor',
     params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
     http: {
       method: 'POST',
@@ -82,6 +85,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, { items }) => host.session.jobs.startDeletion(items),
   },
   jobs: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -93,6 +97,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host) => ({ jobs: host.session.jobs.all() }),
   },
   awaitJob: {
+    needs: 'reader',
     params: job,
     http: {
       method: 'GET',
@@ -104,6 +109,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, { id }) => host.session.jobs.ended(id),
   },
   stopJob: {
+    needs: 'editor',
     params: job,
     http: {
       method: 'POST',
@@ -117,6 +123,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, { id }) => host.session.jobs.stop(id),
   },
   undoJob: {
+    needs: 'editor',
     params: job,
     http: {
       method: 'POST',
@@ -130,6 +137,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, { id }) => host.session.jobs.undo(id),
   },
   duplicate: {
+    needs: 'editor',
     params: v.strictObject(keyName),
     http: {
       method: 'POST',
@@ -142,6 +150,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     handle: (host, name) => duplicate(host.session.moves, name),
   },
   keepTitle: {
+    needs: 'editor',
     params: v.strictObject(keyName),
     http: {
       method: 'POST',

@@ -4,6 +4,7 @@ import type { Store } from '../../p2p/index.ts';
 import { findEmptyTargets } from '../columns/carry.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { DeletionItem, Job, JobRequest, MoveItem } from '../contract/index.ts';
+import { requireAccess } from '../engine/access.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';
@@ -52,7 +53,7 @@ export class Jobs {
 
   /** Continues the jobs that the last run of the member left unfinished. */
   async resume(): Promise<void> {
-    for (const record of await this.#journal.all()) this.#run(record, true);
+    for (const record of await this.#journal.all()) if (!this.#runs.has(record.id)) this.#run(record, true);
   }
 
   /** Interrupts the running jobs, which stay in the journal. */
@@ -72,6 +73,8 @@ export class Jobs {
 
   async startMove(items: readonly MoveItem[]): Promise<Job> {
     const { engine, links } = this.#init;
+    // A mirror starts moves without a call.
+    requireAccess(engine, 'editor');
     const { ports } = this.#runInit;
     const steps = await moveSteps(engine, links, items);
     const [only] = steps;

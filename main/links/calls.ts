@@ -32,6 +32,7 @@ const RANGE_QUERY = { bucket: 'text', prefix: 'text', limit: 'number', after: 't
 
 export const LINK_CALLS = defineCalls<LinksHost>()({
   links: {
+    needs: 'reader',
     params: v.strictObject(keyName),
     http: {
       method: 'GET',
@@ -43,6 +44,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     handle: (host, name) => host.session.links.links(name),
   },
   resolveLinks: {
+    needs: 'reader',
     params: v.strictObject({
       note: v.strictObject(keyName),
       targets: list(
@@ -55,18 +57,21 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     handle: (host, params) => host.session.links.resolve(params),
   },
   tags: {
+    needs: 'reader',
     params: v.strictObject({ bucket: optional(bucket) }),
     http: { method: 'GET', path: '/v1/tags', summary: 'List the tags', query: { bucket: 'text' } },
     phone: true,
     handle: (host, params) => host.session.links.tags(params),
   },
   tagged: {
+    needs: 'reader',
     params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
     http: { method: 'GET', path: '/v1/tags/:tag', summary: 'List the notes that have a tag', query: RANGE_QUERY },
     phone: true,
     handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
   },
   titles: {
+    needs: 'reader',
     params: v.strictObject({ ...range, order: optional(v.picklist(['changed'])) }),
     http: {
       method: 'GET',

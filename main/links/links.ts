@@ -150,11 +150,13 @@ export class Links {
     return { complete, ...(bucket !== undefined && !this.#holdsAll(bucket) && { partial: true }) };
   }
 
-  /** Whether every member, and so this one, has a copy of every key in the bucket. */
+  /** Whether this device has a copy of every key in the bucket. */
   #holdsAll(bucket: string): boolean {
     const { n } = this.#engine.bucketSettings(bucket);
-    const { partitionsOwned, members } = this.#engine.overview();
-    return partitionsOwned > 0 && (n === 'all' || n >= members);
+    const { access, hasCopy } = this.#engine.standing();
+    if (access === 'reader') return hasCopy;
+    const { partitionsOwned, members, readers } = this.#engine.overview();
+    return partitionsOwned > 0 && (n === 'all' || n >= members - readers);
   }
 
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */

@@ -82,10 +82,14 @@ export class Leaving {
     const self = seat.identity.signer.member;
     const wasLast = !engine
       .members()
-      .some(({ record: { member, status } }) => member !== self && (status === 'up' || status === 'joining'));
+      .some(
+        ({ record: { member, status }, access }) =>
+          member !== self && access !== 'reader' && (status === 'up' || status === 'joining'),
+      );
+    const hasKept = session.kept.count > 0;
     await session.stop();
     onEnded();
-    const setAside = await seat.archiveAfterLeaving(wasLast || this.#isForced);
+    const setAside = await seat.archiveAfterLeaving(wasLast || hasKept || this.#isForced);
     this.#isForced = false;
     log('info', 'This device has left its team.', { team: charter.team.name, setAside });
     return setAside;

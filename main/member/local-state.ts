@@ -105,11 +105,11 @@ export class LocalState {
       .catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
   }
 
-  /** Saves the member records in the credentials file, so that the device can find its peers after losing its store. */
-  async remember(records: readonly MemberRecord[]): Promise<void> {
+  /** Saves the member records and the access log in the credentials file, which outlives a lost store. */
+  async remember(records: readonly MemberRecord[], statements: Uint8Array): Promise<void> {
     await this.#writes.run(async () => {
       if (this.#charter === undefined) return;
-      await writeDurably(this.#charterPath, this.#init.parts.introduce(this.#charter, records).bytes);
+      await writeDurably(this.#charterPath, this.#init.parts.introduce(this.#charter, records, statements).bytes);
     });
   }
 

@@ -2,10 +2,12 @@
 import { join } from 'node:path';
 import { expect, toIso } from '../engine/outcomes.ts';
 import type { MemberId, StoreCounts } from '../../p2p/index.ts';
+import { withoutKept } from '../access/kept-writes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Backend } from '../api/dispatch.ts';
 import type { NetworkFacts } from '../contract/doctor-facts.ts';
 import type {
+  Access,
   AccessInfo,
   InviteFacts,
   KeyChoice,
@@ -253,7 +255,7 @@ class LocalBackend implements MemberBackend {
   }
 
   counts(): StoreCounts {
-    return this.#init.seat.store.counts();
+    return withoutKept(this.#init.seat.store.counts(), this.memberId);
   }
 
   warnings(): readonly Text[] {
@@ -300,12 +302,19 @@ class LocalBackend implements MemberBackend {
   readInvite(invite: string): InviteFacts {
     const reading = this.#init.parts.readInvite(invite);
     if (!reading.ok) throw new ApiError('INVITE_INVALID', t.phrase('inviteInvalid', { reason: reading.message }));
-    const { teamId, teamName, inviter, expiresAt } = reading;
-    return { teamId, teamName, inviter, words: memberWords(inviter), expiresAt: toIso(expiresAt) };
+    const { teamId, teamName, inviter, expiresAt, access } = reading;
+    return {
+      teamId,
+      teamName,
+      inviter,
+      words: memberWords(inviter),
+      expiresAt: toIso(expiresAt),
+      ...(access && { access }),
+    };
   }
 
-  async invite(expiresInMs: number): Promise<NewInvite> {
-    return this.#stay.activeSession.invite(expiresInMs);
+  async invite(expiresInMs: number, access: Access | undefined): Promise<NewInvite> {
+    return this.#stay.activeSession.invite(expiresInMs, access);
   }
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {

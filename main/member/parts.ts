@@ -19,6 +19,7 @@ import type { NetLog } from '../../p2p/libp2p/log.ts';
 import { PairingDiscovery } from '../../p2p/libp2p/discovery/pairing-discovery.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../storage/index.ts';
+import { withoutKept } from '../access/kept-writes.ts';
 import { joinAdvicePhrase } from '../formats/dial-messages.ts';
 import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../device/team-credentials.ts';
 import type { StoredCredentials } from '../device/team-credentials.ts';
@@ -64,7 +65,8 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
 
   teamOf: (charter) => decodeCredentials(charter).team,
 
-  introduce: (charter, introduced) => charterOf({ ...decodeCredentials(charter.bytes), introduced }),
+  introduce: (charter, introduced, statements) =>
+    charterOf({ ...decodeCredentials(charter.bytes), introduced, statements }),
 
   reenter: (charter, { signer }) => charterOf(asReturning(decodeCredentials(charter.bytes), signer.member)),
 
@@ -106,8 +108,8 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
 
   readInvite: (invite) => {
     try {
-      const { teamId, teamName, inviter, expiresAt } = decodeInvite(invite);
-      return { ok: true, teamId, teamName, inviter, expiresAt };
+      const { teamId, teamName, inviter, expiresAt, access } = decodeInvite(invite);
+      return { ok: true, teamId, teamName, inviter, expiresAt, ...(access && { access }) };
     } catch (error) {
       if (error instanceof InviteInvalidError) return { ok: false, message: error.message };
       throw error;
@@ -161,12 +163,12 @@ async function openMembership(
   { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
   config: NodeConfig,
 ): Promise<Membership> {
-  const { team, admission, firstStatus, introduced } = decodeCredentials(charter.bytes);
+  const { team, ...admitted } = decodeCredentials(charter.bytes);
   const clock = systemClock();
   const { signer } = identity;
   const driver = await Driver.start({
     team,
-    profile: { ...profile, admission, firstStatus, introduced },
+    profile: { ...profile, ...admitted },
     store,
     clock,
     random: systemRandom(),
@@ -176,8 +178,9 @@ async function openMembership(
     trace,
     setAside,
   });
-  const hintsFor = (member: MemberId): number => store.counts().hints.get(member) ?? 0;
-  const inherited = inheritedHints(store);
+  const counts = () => withoutKept(store.counts(), signer.member);
+  const hintsFor = (member: MemberId): number => counts().hints.get(member) ?? 0;
+  const inherited = inheritedHints({ counts });
   const members: Engine['members'] = () =>
     driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
   const engine: Engine = {
@@ -219,6 +222,7 @@ async function openMembership(
         partitionsOwned: all.find(({ record }) => record.member === signer.member)?.partitionsOwned ?? 0,
         alive: all.filter(({ record, liveness }) => isActive(record.status) && liveness === 'alive').length,
         members: all.filter(({ record }) => isActive(record.status)).length,
+        readers: all.filter(({ record, access }) => isActive(record.status) && access === 'reader').length,
         joining: all
           .filter(({ record }) => record.status === 'joining' && record.member !== signer.member)
           .map(({ record }) => record.member),
@@ -235,12 +239,15 @@ async function openMembership(
     engine,
     ownership: driver,
     records: () => driver.records(),
+    statements: () => driver.statements(),
     mayAdmit: (joiner) => {
       const record = driver.records().find(({ member }) => member === joiner);
-      if (record?.removal !== undefined || !isActive(driver.standing().status)) return 'never';
+      const { status, access } = driver.standing();
+      const isRemoved = record?.removal !== undefined && !isActive(record.status);
+      if (isRemoved || !isActive(status) || access !== 'admin') return 'never';
       return record === undefined ? 'first' : 'again';
     },
-    admit: (joiner) => admitJoiner(team, signer, joiner, driver.records()),
+    admit: (joiner) => admitJoiner(team, signer, joiner, driver.records(), driver.statements()),
     attach: (transport, addresses) => driver.attach(transport, addresses),
     moved: (addresses) => driver.moved(addresses),
   };

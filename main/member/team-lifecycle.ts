@@ -100,7 +100,7 @@ export class TeamLifecycle {
       profile: { ...place, ...names.current },
       store: seat.store,
       identity: seat.identity,
-      remember: (records) => seat.remember(records),
+      remember: (records, statements) => seat.remember(records, statements),
       setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
       trace: (event) => {
         trace(event);

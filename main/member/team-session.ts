@@ -1,11 +1,13 @@
 /** Starts and stops everything that a member runs while it is in a team: the engine, the network and the features. */
 import { addressesToAdvertise, isActive, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
+import { KeptWrites } from '../access/kept-writes.ts';
+import { isReader, whenWritable } from '../engine/access.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { noTeam } from '../engine/call.ts';
 import type { TeamServices } from '../team/calls.ts';
-import type { NewInvite, TableSchema } from '../contract/index.ts';
+import type { Access, NewInvite, TableSchema } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
 import { keepJoined, readLocalSchema } from '../columns/schemas.ts';
 import { Counts } from '../counts/counts.ts';
@@ -72,8 +74,10 @@ export interface TeamSession extends TeamServices {
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
   readonly level: TeamLevel;
+  readonly kept: KeptWrites;
   localSchema(bucket: string): Promise<TableSchema>;
-  invite(expiresInMs: number): Promise<NewInvite>;
+  /** @param access `undefined` while access is off. */
+  invite(expiresInMs: number, access: Access | undefined): Promise<NewInvite>;
   /** `null` before the network has started, and after this device was removed. */
   network(): NetworkFacts | null;
   stop(): Promise<void>;
@@ -93,8 +97,8 @@ export interface SessionInit {
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
   /** Called when the pairing state changes. */
   readonly onDoor: () => void;
-  /** Saves changed member records outside the store. */
-  readonly remember: (records: readonly MemberRecord[]) => Promise<void>;
+  /** Saves changed member records and the access log outside the store. */
+  readonly remember: (records: readonly MemberRecord[], statements: Uint8Array) => Promise<void>;
 }
 
 /** More addresses would only make the invite longer. */
@@ -192,12 +196,23 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   });
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
   const moves = portsOf(engine);
-  const merging = new AutoMerge({ engine, moves, self: identity.signer.member, log: init.log });
+  const merging = new AutoMerge({
+    engine,
+    moves,
+    isPaused: () => isReader(engine),
+    self: identity.signer.member,
+    log: init.log,
+  });
   const links = new Links({ engine, search });
   const jobs = new Jobs({ engine, portsOf, store, links, log: init.log });
-  await jobs.resume();
+  const writable = whenWritable(engine);
+  if (!isReader(engine)) await jobs.resume();
+  else
+    writable
+      .then(() => jobs.resume())
+      .catch((error: unknown) => init.log('warn', 'Interrupted jobs could not be resumed.', { err: error }));
   const importTeam = { id: charter.team.id, engine: local.engine, files, log: init.log };
-  const imports = await Imports.open(importTeam, dataDir, network?.online ?? Promise.resolve());
+  const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network?.online, writable]));
   const mirrors = new Mirrors({
     engine,
     ownership: newFollower(),
@@ -227,6 +242,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   });
   const ids = new IdUpdater({
     engine,
+    isPaused: () => isReader(engine),
     self: identity.signer.member,
     after(ms, run) {
       const timer = setTimeout(run, ms).unref();
@@ -252,9 +268,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     log: init.log,
   });
 
-  const invite = async (expiresInMs: number, madeFor?: MemberId): Promise<NewInvite> => {
+  const invite = async (expiresInMs: number, access: Access | undefined, madeFor?: MemberId): Promise<NewInvite> => {
     await network?.online;
-    const issued = await invites.issue(expiresInMs, madeFor);
+    const issued = await invites.issue(expiresInMs, madeFor, access);
     const listening = network?.host?.addresses() ?? [];
     const addresses = [
       ...[...relay.announced(listening), ...addressesToAdvertise(listening)].slice(0, INVITE_ADDRESSES_MAX),
@@ -262,16 +278,18 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       ...relaysForInvite(engine, identity.signer.member),
     ];
     const { team } = charter;
+    // An older device that pairs must get as far as joining, so that this side can show why it was refused.
+    const needed = madeFor === undefined ? level.current() : 0;
     const text = parts.encodeInvite({
       ...issued,
       teamId: team.id,
       teamName: team.name,
       inviter: identity.signer.member,
       addresses,
-      // An older device that pairs must get as far as joining, so that this side can show why it was refused.
-      level: madeFor === undefined ? level.current() : 0,
+      level: needed,
+      ...(needed > 0 && access && { access }),
     });
-    return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt), access: 'admin' };
+    return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt), access: access ?? 'admin' };
   };
   const lettingIn = new PairingHost({
     host: async () => {
@@ -279,10 +297,17 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       return hostForPairing(init, engine, network?.host);
     },
     offer: () => ({ team: charter.team.name, person: engine.personOf(identity.signer.member) ?? '' }),
-    inviteFor: async (joiner) => (await invite(PAIRING_INVITE_MS, joiner)).invite,
+    inviteFor: async (joiner, access) => (await invite(PAIRING_INVITE_MS, access, joiner)).invite,
     log: init.log,
     onChange: init.onDoor,
   });
+  closers.push(
+    engine.onNotice(({ kind }) => {
+      if (kind === 'members' && engine.standing().access !== 'admin')
+        lettingIn.close().catch((error: unknown) => init.log('warn', 'Pairing could not be closed.', { err: error }));
+    }),
+  );
+  const keptWrites = new KeptWrites({ store, team: charter.team, self: identity.signer.member, log: init.log });
 
   return {
     charter,
@@ -304,6 +329,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     reminders,
     files,
     level,
+    kept: keptWrites,
     localSchema: (bucket) => readLocalSchema(engine, store, bucket),
     online: network?.online ?? Promise.resolve(),
     addresses: () => network?.host?.addresses() ?? [],
@@ -316,6 +342,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       for (const close of closers) close();
       await lettingIn.close();
       level.stop();
+      keptWrites.stop();
       jobs.close();
       await imports.close(engine.standing().status === 'left');
       await mirrors.stop();
@@ -332,7 +359,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       await stopNetwork();
       // A full disk must not prevent the caller from starting the next session.
       if (engine.standing().status !== 'left')
-        await init.remember(membership.records()).catch((error: unknown) => unwritten(init, error));
+        await init
+          .remember(membership.records(), membership.statements())
+          .catch((error: unknown) => unwritten(init, error));
     },
   };
 }
@@ -395,6 +424,9 @@ async function joinNetwork(
           };
           if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again', isRecent)))
             return { ok: false, reason: 'refused' };
+          const access = await invites.accessOf(inviteId);
+          const admitted = access && (await membership.engine.execute({ kind: 'admit', member: joiner, access }));
+          if (admitted?.kind !== 'granted') return { ok: false, reason: 'refused' };
           await level.announceFor(joiner, understood);
           log('info', 'A device was let in by an invite.', { joiner });
           return { ok: true, answer: membership.admit(joiner, request) };
@@ -507,18 +539,20 @@ function isLoopback(address: string): boolean {
   return address.startsWith('/ip4/127.') || address.startsWith('/ip6/::1/');
 }
 
-/** Saves the member records shortly after they change. */
-function keepRecords(init: SessionInit, { engine, records }: Membership): () => void {
+/** Saves the member records and the access log shortly after they change. */
+function keepRecords(init: SessionInit, { engine, records, statements }: Membership): () => void {
   let kept = '';
   let timer: NodeJS.Timeout | undefined;
   const keep = (): void => {
     timer = undefined;
+    const log = statements();
     const now = records()
       .map(({ member, incarnation, status }) => `${member} ${incarnation} ${status}`)
+      .concat(String(log.length))
       .join();
     if (now === kept || engine.standing().status === 'left') return;
     kept = now;
-    init.remember(records()).catch((error: unknown) => {
+    init.remember(records(), log).catch((error: unknown) => {
       // Retry at the next change.
       kept = '';
       unwritten(init, error);

@@ -19,6 +19,7 @@ const ownBucket = v.pipe(
 
 export const MIRROR_CALLS = defineCalls<MirrorHost>()({
   startMirror: {
+    needs: 'reader',
     params: v.strictObject({
       bucket: ownBucket,
       dir: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)),
@@ -33,6 +34,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     handle: (host, params) => host.session.mirrors.start(params.bucket, params.dir, params.waitMs),
   },
   stopMirror: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     http: {
       method: 'DELETE',
@@ -47,6 +49,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     },
   },
   mirrors: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -65,6 +68,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       body: withoutPhrases,
     },
+    needs: ({ answer }) => (answer === 'delete' ? 'editor' : 'reader'),
     handle: (host, params) => host.session.mirrors.answer(params.bucket, params.answer),
   },
 });

@@ -1,6 +1,7 @@
 /** Starts, resumes and stops the mirrors of a member. The code that runs a mirror is loaded only if there is one. */
 import { ApiError } from '../contract/api-error.ts';
 import type { Mirror, MirrorAnswer } from '../contract/index.ts';
+import { isReader } from '../engine/access.ts';
 import type { Ownership } from '../engine/engine.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import { t } from '../shared/messages/mirror.ts';
@@ -101,7 +102,7 @@ export class Mirrors {
     if (engine.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
     const settings = await (await import('./runner.ts')).prepare({ bucket, dir, team });
-    await beginBucket(engine, bucket);
+    if (!isReader(engine)) await beginBucket(engine, bucket);
     await store.commit([settingsRow(settings.id, settings)]);
     return this.#run(settings);
   }

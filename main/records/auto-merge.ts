@@ -10,6 +10,8 @@ export interface AutoMergeInit {
   readonly engine: Pick<Engine, 'execute' | 'onConflict' | 'bucketSettings' | 'ownersOf'>;
   readonly moves: MovePorts;
   readonly self: MemberId;
+  /** Nothing is merged while this returns true. */
+  readonly isPaused?: () => boolean;
   readonly log: Log;
 }
 
@@ -17,10 +19,11 @@ export class AutoMerge {
   readonly #merges: MergeScheduler;
   readonly #stopNotices: () => void;
 
-  constructor({ engine, moves, self, log }: AutoMergeInit) {
+  constructor({ engine, moves, self, isPaused, log }: AutoMergeInit) {
     const failed = (error: unknown): void => log('warn', 'Versions of a key could not be merged.', { err: error });
     this.#merges = new MergeScheduler({
       self,
+      isPaused,
       execute: (command, done) => {
         engine.execute(command).then(done, (error: unknown) => {
           failed(error);

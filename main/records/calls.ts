@@ -6,6 +6,7 @@ import type { BucketInfo, Api, Params, PatchResult } from '../contract/index.ts'
 import type { CountsHost } from '../counts/calls.ts';
 import { toAddition } from '../counts/counts.ts';
 import { execute, toConflictPage, toKeyPage } from '../engine/outcomes.ts';
+import { requireAccess } from '../engine/access.ts';
 import { defineCalls, engineOf } from '../engine/call.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../formats/cursor.ts';
@@ -37,7 +38,7 @@ import { batchParams, checkBatchSize } from './batch-params.ts';
 import { runBatch } from './batch.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
-import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
+import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from './everywhere.ts';
 import { keepFolder, madeFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
@@ -89,6 +90,7 @@ export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' |
 export const RECORD_CALLS = defineCalls<RecordsHost>()({
   // `get`, `put`, `delete` and `patch` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
   get: {
+    needs: 'reader',
     params: v.strictObject({
       ...keyName,
       r: optional(quorum),
@@ -99,14 +101,16 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     handle: (host, params) => recordApi(host).get(params),
   },
-  put: { params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
+  put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
   delete: {
+    needs: 'editor',
     precheck: requireContext,
     params: v.strictObject({ ...keyName, ...writeOptions, context }),
     phone: true,
     handle: (host, params) => recordApi(host).delete(params),
   },
   patch: {
+    needs: 'editor',
     params: v.strictObject({
       ...keyName,
       ...writeOptions,
@@ -127,9 +131,15 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
   },
   // See api/http/routes/batch.ts for the route.
-  batch: { precheck: checkBatchSize, params: batchParams, handle: runBatch },
+  batch: {
+    precheck: checkBatchSize,
+    params: batchParams,
+    needs: ({ puts = [], deletes = [] }) => (puts.length + deletes.length > 0 ? 'editor' : 'reader'),
+    handle: runBatch,
+  },
 
   keys: {
+    needs: 'reader',
     params: v.strictObject({ ...listing, deleted: flag, here: flag }),
     http: {
       method: 'GET',
@@ -143,6 +153,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
   rows: {
+    needs: 'reader',
     params: v.strictObject({ ...listing, only: optional(namedKeys) }),
     phone: true,
     async handle(host, { after, only, ...range }) {
@@ -156,16 +167,19 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
   summaries: {
+    needs: 'reader',
     params: v.strictObject({ bucket, keys: namedKeys }),
     phone: true,
     handle: async (host, { bucket, keys }) => ({ summaries: await readSummaries(engineOf(host), bucket, keys) }),
   },
   copies: {
+    needs: 'reader',
     params: v.strictObject({ bucket, keys: namedKeys }),
     phone: true,
     handle: async (host, { bucket, keys }) => ({ copies: await readCopies(engineOf(host), bucket, keys) }),
   },
   placement: {
+    needs: 'reader',
     params: v.strictObject(keyName),
     http: {
       method: 'GET',
@@ -181,6 +195,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
 
   conflicts: {
+    needs: 'reader',
     params: v.strictObject({
       bucket: optional(bucket),
       after: optional(parsed(fromCursor)),
@@ -210,11 +225,13 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
   mergeItself: {
+    needs: 'reader',
     params: v.strictObject(keyName),
     phone: true,
     handle: async (host, name) => ({ isOne: await host.session.merging.merge(name) }),
   },
   merging: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/merging', summary: 'List the keys that other members are merging' },
     phone: true,
@@ -223,6 +240,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   sayMerging: {
     params: v.strictObject({ ...keyName, isOn: v.boolean() }),
     phone: true,
+    needs: ({ isOn }) => (isOn ? 'editor' : 'reader'),
     async handle(host, params) {
       const { by } = await execute(engineOf(host), { kind: 'say-merging', ...params }, 'merging');
       return { bucket: params.bucket, key: params.key, by };
@@ -241,6 +259,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       summary: 'Announce that a key is open, with its unsaved text',
     },
     phone: true,
+    needs: ({ unsaved }) => (unsaved === null || encodeUnsaved(unsaved) === '' ? 'reader' : 'editor'),
     async handle(host, params) {
       const unsaved = params.unsaved === null ? undefined : encodeUnsaved(params.unsaved);
       const { windows } = await execute(engineOf(host), { kind: 'say-typing', ...params, unsaved }, 'typing');
@@ -249,6 +268,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
 
   buckets: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/buckets', summary: 'List the buckets' },
     phone: true,
@@ -258,12 +278,14 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
   getBucket: {
+    needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket', summary: 'Read the settings of a bucket' },
     phone: true,
     handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
   },
   setBucket: {
+    needs: 'editor',
     params: v.strictObject({
       bucket,
       n: optional(SETTINGS.n),
@@ -277,25 +299,39 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     }),
     http: { method: 'PUT', path: '/v1/buckets/:bucket', summary: 'Change settings of a bucket' },
     async handle(host, { bucket, ...changes }) {
-      const { settings } = await execute(engineOf(host), { kind: 'set-bucket', bucket, settings: changes }, 'settings');
+      const engine = engineOf(host);
+      if (engine.standing().access !== 'admin' && !(await isNewBucket(engine, bucket))) requireAccess(engine, 'admin');
+      const { settings } = await execute(engine, { kind: 'set-bucket', bucket, settings: changes }, 'settings');
       return toBucketInfo(bucket, settings);
     },
   },
   beginBucket: {
+    needs: 'editor',
     params: v.strictObject({ bucket }),
     phone: true,
     handle: async (host, { bucket }) => toBucketInfo(bucket, await beginBucket(engineOf(host), bucket)),
   },
-  madeFolders: { params: noParams, phone: true, handle: (host) => ({ folders: madeFolders(engineOf(host)) }) },
+  madeFolders: {
+    needs: 'reader',
+    params: noParams,
+    phone: true,
+    handle: (host) => ({ folders: madeFolders(engineOf(host)) }),
+  },
   keepFolder: {
+    needs: 'editor',
     params: v.strictObject({ bucket, isKept: v.boolean() }),
     async handle(host, { bucket, isKept }) {
       await keepFolder(engineOf(host), bucket, isKept);
       return {};
     },
   },
-  everywhere: { params: noParams, handle: (host) => everywhereOffer(engineOf(host)) },
+  everywhere: {
+    needs: 'reader',
+    params: noParams,
+    handle: (host) => (engineOf(host).standing().access === 'admin' ? everywhereOffer(engineOf(host)) : null),
+  },
   answerEverywhere: {
+    needs: 'admin',
     params: v.strictObject({ isWanted: v.boolean() }),
     async handle(host, { isWanted }) {
       await answerEverywhere(engineOf(host), isWanted);

@@ -18,12 +18,17 @@ const COUNT_MS = 3_000;
 
 type Commands = Pick<Engine, 'execute' | 'bucketSettings'>;
 
+/** Whether the bucket has neither keys nor settings. */
+export async function isNewBucket(engine: Pick<Engine, 'execute'>, bucket: string): Promise<boolean> {
+  const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
+  return !buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket);
+}
+
 /**
  * Gives a new bucket the settings of a window's folder. A bucket that already has keys or settings is left unchanged.
  */
 export async function beginBucket(engine: Commands, bucket: string): Promise<BucketSettings> {
-  const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
-  if (!buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket)) {
+  if (await isNewBucket(engine, bucket)) {
     const settings = { ...DEFAULT_SETTINGS, ...EVERYWHERE, merging: 'auto' } as const;
     expect(await engine.execute({ kind: 'import-bucket', bucket, settings, dryRun: false }), 'bucket-imported');
   }
@@ -40,7 +45,7 @@ export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>
   const machines = new Set(
     engine
       .members()
-      .filter(({ record }) => record.status === 'up')
+      .filter(({ record, access }) => record.status === 'up' && access !== 'reader')
       .map(({ record }) => record.machine),
   ).size;
   const partly = buckets.filter((bucket) => {

@@ -4,12 +4,12 @@
  * removing a folder sets the marker's `sloppy` flag to false.
  */
 import { BUCKET_BYTES_MAX } from '../../p2p/bounds.ts';
+import { FOLDER_BUCKETS as MARK } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { beginBucket } from './everywhere.ts';
 
-const MARK = 'Ringleaf: folder ';
 const NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
 
 export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readonly string[] {

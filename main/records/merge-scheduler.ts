@@ -30,6 +30,7 @@ import { MERGED } from '../../p2p/write-id.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
+  readonly isPaused?: (() => boolean) | undefined;
   /** Calls `done` with `undefined` if the member stopped before answering. */
   readonly execute: (command: Command, done: (outcome: Outcome | undefined) => void) => void;
   readonly bucketSettings: (bucket: string) => BucketSettings;
@@ -135,7 +136,7 @@ export class MergeScheduler {
 
   #isWanted(bucket: string): boolean {
     const { merging, resolution } = this.#ports.bucketSettings(bucket);
-    return merging === 'auto' && resolution === 'siblings';
+    return merging === 'auto' && resolution === 'siblings' && this.#ports.isPaused?.() !== true;
   }
 
   #after(ms: number, name: KeyName): void {

@@ -25,6 +25,7 @@ const occurrence = v.strictObject({
 
 export const REMINDER_CALLS = defineCalls<RemindersHost>()({
   due: {
+    needs: 'reader',
     params: v.strictObject({
       for: optional(v.picklist(['me', 'all'])),
       days: optional(integer(0, DAYS_MAX)),
@@ -40,6 +41,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
     handle: (host, query) => host.session.reminders.due(query),
   },
   markDone: {
+    needs: 'editor',
     params: occurrence,
     http: {
       method: 'POST',
@@ -51,6 +53,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
     handle: (host, params) => apply(host, params, MARK_DONE),
   },
   undoDone: {
+    needs: 'editor',
     params: occurrence,
     http: {
       method: 'POST',
@@ -62,7 +65,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
     handle: (host, params) => apply(host, params, UNDO_DONE),
   },
   // A phone must not use up the notifications of its computer.
-  takeReminders: { params: noParams, handle: (host) => host.session.reminders.take() },
+  takeReminders: { needs: 'reader', params: noParams, handle: (host) => host.session.reminders.take() },
 });
 
 function apply(host: RemindersHost, params: Occurrence, transition: Transition): Promise<DoneResult> {

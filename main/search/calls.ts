@@ -15,6 +15,7 @@ const HITS_LIMIT_DEFAULT = 20;
 
 export const SEARCH_CALLS = defineCalls<SearchHost>()({
   search: {
+    needs: 'reader',
     params: v.strictObject({
       q: v.pipe(v.string(), v.maxLength(QUERY_CHARS_MAX, `at most ${QUERY_CHARS_MAX} characters`)),
       loose: optional(v.boolean()),

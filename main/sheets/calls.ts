@@ -24,6 +24,7 @@ const columnChoice = v.strictObject({
 
 export const SHEET_CALLS = defineCalls<SheetsHost>()({
   startSheet: {
+    needs: 'editor',
     params: v.strictObject({
       bucket,
       dryRun: v.boolean(),
@@ -39,11 +40,13 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
     handle: (host, options) => host.transfers.sheets.add(new SheetImportTransfer(engineOf(host), options)),
   },
   feedSheet: {
+    needs: 'editor',
     params: feedParams,
     handle: (host, { transferId, bytes, isLast = false }) =>
       host.transfers.sheets.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
   },
   stopSheet: {
+    needs: 'reader',
     params: transferParams,
     async handle(host, { transferId }) {
       const transfer = host.transfers.sheets.take(transferId);

@@ -14,6 +14,7 @@ export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick
 // The HTTP bodies leave out phrases, which are for the window only. `JSON.stringify` omits undefined fields.
 export const STATUS_CALLS = defineCalls<StatusHost>()({
   status: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -21,10 +22,15 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
       summary: 'Read the status of this member',
       body: (status) => ({ ...status, closing: { ...status.closing, phrases: undefined }, warningPhrases: undefined }),
     },
-    phone: (status, phone) => ({ ...withoutSetup(status), phone }),
+    phone: (status, { name, isReadOnly }) => ({
+      ...withoutSetup(status),
+      teamAccess: { ...status.teamAccess, kept: 0, ...(isReadOnly && { own: 'reader' }) },
+      phone: { name },
+    }),
     handle: statusFrom,
   },
   doctor: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -35,6 +41,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     handle: memberReport,
   },
   activity: {
+    needs: 'reader',
     params: v.strictObject({ after: optional(integer(0)), limit: optional(pageLimit) }),
     http: {
       method: 'GET',
@@ -48,6 +55,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     },
   },
   repair: {
+    needs: 'reader',
     params: v.strictObject({ bucket: optional(bucket) }),
     http: {
       method: 'POST',

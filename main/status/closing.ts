@@ -2,6 +2,7 @@
  * Decides whether this device is safe to close, for the window, the quit dialog and the command line. The verdict
  * covers only the writes made here since startup and the hints queued for offline members.
  */
+import type { TeamAccess } from '../contract/access.ts';
 import type { ClosingVerdict, Closing } from '../contract/closing.ts';
 import type { WorkingCopy } from '../contract/editing.ts';
 import type { Phrase } from '../contract/phrase.ts';
@@ -15,6 +16,9 @@ export interface ClosingFacts {
   readonly isMember: boolean;
   /** Members of the team, this one included. */
   readonly members: number;
+  /** The members that may only read. Their copies count for nothing. */
+  readonly readers?: number;
+  readonly access?: Pick<TeamAccess, 'own' | 'handingOver' | 'kept'>;
   /** Names of the other members that are still in their first sync. */
   readonly joining: readonly string[];
   /** Queued hints per target member. */
@@ -45,10 +49,11 @@ export function closingOf(facts: ClosingFacts): Closing {
 
 /** Returns the worst verdict that applies. */
 function verdictOf(facts: ClosingFacts): ClosingVerdict {
-  const { readOnly, isMember, members, hints, writes, unstored } = facts;
+  const { readOnly, isMember, members, readers = 0, access, hints, writes, unstored } = facts;
   if (readOnly !== null) return 'read-only';
   if (unstored.length > 0) return unstored.some(({ state }) => state === 'failed') ? 'unstored' : 'saving';
-  if (!isMember || members <= 1) return 'alone';
+  if (isMember && access?.own === 'reader') return access.handingOver ? 'waiting' : 'safe';
+  if (!isMember || members - readers <= 1) return 'alone';
   if (writes.hereOnly > 0) return 'here-only';
   if (writes.underWay > 0) return 'saving';
   if (writes.unconfirmed > 0 || writes.inherited > 0 || !writes.isWhole || areAllOthersJoining(facts)) return 'waiting';
@@ -56,8 +61,8 @@ function verdictOf(facts: ClosingFacts): ClosingVerdict {
 }
 
 /** Records written before anyone joined have no other copy until one member finishes its first sync. */
-function areAllOthersJoining({ members, joining }: ClosingFacts): boolean {
-  return members > 1 && joining.length === members - 1;
+function areAllOthersJoining({ members, readers = 0, joining }: ClosingFacts): boolean {
+  return joining.length > 0 && joining.length === members - readers - 1;
 }
 
 function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Closing['phrases']> {
@@ -67,7 +72,7 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
       return { words: t.phrase('readOnly') };
     case 'alone':
       return facts.isMember
-        ? { words: t.phrase('alone'), detail: t.phrase('aloneDetail') }
+        ? { words: t.phrase('alone'), detail: t.phrase(facts.members > 1 ? 'onlyReadersDetail' : 'aloneDetail') }
         : { words: t.phrase('noTeam'), detail: t.phrase('noTeamDetail') };
     case 'here-only': {
       const records = recordCount(hereOnly, isWhole);
@@ -83,12 +88,20 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
         detail: t.phrase('copyingDetail', plainCount(underWay)),
       };
     case 'waiting':
+      if (facts.access?.handingOver === true)
+        return { words: t.phrase('handingOver'), detail: sentences(t.phrase('handingOverDetail'), t.phrase('keepOn')) };
       return { words: t.phrase('tooFew'), detail: waitingDetail(facts) };
     case 'covered':
       return { words: t.phrase('safe'), detail: sentences(t.phrase('coveredDetail'), ...queuedHints(facts)) };
     case 'safe':
-      return { words: t.phrase('safe'), detail: t.phrase('safeDetail') };
+      return { words: t.phrase('safe'), detail: safeDetail(facts) };
   }
+}
+
+function safeDetail({ access }: ClosingFacts): Phrase {
+  const detail = t.phrase(access?.own === 'reader' ? 'readerDetail' : 'safeDetail');
+  if (access === undefined || access.kept === 0) return detail;
+  return sentences(detail, t.phrase('keptDetail', plainCount(access.kept)));
 }
 
 function unstoredDetail({ unstored }: ClosingFacts): Phrase {

@@ -1,6 +1,7 @@
 /** The status of this member, with or without a team. */
 import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isActive, totalHintBytes } from '../../p2p/index.ts';
 import type { StoreCounts } from '../../p2p/index.ts';
+import { type AccessSource, teamAccessOf } from '../access/team-access.ts';
 import { conflictsShown } from '../records/conflicts-shown.ts';
 import type { Engine } from '../engine/engine.ts';
 import { toIso } from '../engine/outcomes.ts';
@@ -24,7 +25,7 @@ import type {
 import { t } from '../shared/messages/errors.ts';
 
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
-  readonly session: { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
+  readonly session: AccessSource['session'] & { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
   readonly editing: { list(): readonly WorkingCopy[] };
   readonly backups: { summary(): BackupSummary | undefined; warning(): { readonly text: Phrase } | undefined };
   readonly setAside: { readonly all: readonly SetAsideStore[] };
@@ -57,7 +58,7 @@ export function statusFrom(source: StatusSource): Status {
     access: source.access(),
     team: source.team() ?? null,
     membership: source.membership() ?? null,
-    teamAccess: { enabled: false, own: 'admin', handingOver: false, hasCopy: true, kept: 0 },
+    teamAccess: teamAccessOf(source),
     ...levelFrom(source),
     counts: {
       keys: counts.keys,
@@ -139,6 +140,8 @@ function closingFrom(source: StatusSource): Closing {
     readOnly: counts.readOnly ?? null,
     isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',
     members: engine?.overview().members ?? 0,
+    readers: engine?.overview().readers ?? 0,
+    access: teamAccessOf(source),
     joining: engine?.overview().joining.map((member) => engine.nameOf(member) || 'a device') ?? [],
     hints: [...counts.hints].map(([member, count]) => ({ name: engine?.nameOf(member) || 'a device', count })),
     unstored: source.editing.list().filter(({ state }) => state !== 'stored'),

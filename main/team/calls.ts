@@ -9,18 +9,19 @@ import {
 import type { MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type {
+  Access,
   DialResult,
   InviteFacts,
   InviteInfo,
   LeaveResult,
-  MemberInfo,
   NeighboursInfo,
   NewInvite,
   Params,
   TeamInfo,
 } from '../contract/index.ts';
-import { execute, toInviteInfo, toMemberInfo, whoIn } from '../engine/outcomes.ts';
-import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { execute, toInviteInfo, whoIn } from '../engine/outcomes.ts';
+import { defineCalls, engineOf } from '../engine/call.ts';
+import { findMember, listMembers, type MembersHost } from '../engine/members.ts';
 import { toDialAddress } from '../formats/dial-address.ts';
 import { dialAnswerText } from '../formats/dial-messages.ts';
 import {
@@ -36,16 +37,14 @@ import {
   timeoutMs,
   title,
 } from '../formats/schemas.ts';
-import type { Invites } from './invites.ts';
+import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
 import type { RelaySetting } from './relay-setting.ts';
-import { t } from '../shared/messages/errors.ts';
+import { t } from '../shared/messages/access.ts';
 
-export interface TeamHost extends EngineHost {
-  readonly memberId: MemberId;
+export interface TeamHost extends MembersHost {
   readonly session: TeamServices;
-  founder(): MemberId | undefined;
   /** @throws ApiError `ALREADY_IN_TEAM`, `CANNOT_LISTEN`. */
   createTeam(team: NewTeam): Promise<TeamInfo>;
   /** @throws ApiError `ALREADY_IN_TEAM`, `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`, `CANNOT_LISTEN`. */
@@ -53,7 +52,7 @@ export interface TeamHost extends EngineHost {
   /** @throws ApiError `NO_TEAM`; `BAD_REQUEST` for the last member, unless `force` is set. */
   leave(params: Required<Params<'leave'>>): Promise<LeaveResult>;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
-  invite(expiresInMs: number): Promise<NewInvite>;
+  invite(expiresInMs: number, access: Access | undefined): Promise<NewInvite>;
   /** @throws ApiError `INVITE_INVALID`. */
   readInvite(invite: string): InviteFacts;
   /** @throws ApiError `ALREADY_IN_TEAM`. */
@@ -95,6 +94,7 @@ const partitions = v.pipe(
 
 export const TEAM_CALLS = defineCalls<TeamHost>()({
   createTeam: {
+    needs: 'reader',
     params: v.strictObject({
       name: title(TEAM_NAME_BYTES_MAX),
       partitions: optional(partitions),
@@ -109,6 +109,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host, team) => host.createTeam({ partitions: PARTITIONS_DEFAULT, ...team }),
   },
   join: {
+    needs: 'reader',
     params: v.strictObject({ invite, person: optional(person) }),
     http: {
       method: 'POST',
@@ -127,6 +128,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host, params) => host.join(params),
   },
   leave: {
+    needs: 'reader',
     params: v.strictObject({ force: flag, timeoutMs: optional(timeoutMs) }),
     http: {
       method: 'POST',
@@ -138,12 +140,14 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 
   members: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/members', summary: 'List the members' },
     phone: (members) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
     handle: listMembers,
   },
   removeMember: {
+    needs: 'admin',
     params: v.strictObject({ member: memberId }),
     http: {
       method: 'POST',
@@ -153,12 +157,11 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     },
     async handle(host, { member }) {
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
-      const removed = listMembers(host).find((one) => one.memberId === member);
-      if (removed === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchMember'));
-      return removed;
+      return findMember(host, member);
     },
   },
   ring: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/ring', summary: 'Read the owners of all partitions' },
     handle(host) {
@@ -168,20 +171,24 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 
   invites: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/invites', summary: 'List the invites of this device' },
     handle: listInvites,
   },
   invite: {
+    needs: 'admin',
     params: v.strictObject({
       expiresInS: optional(integer(1, INVITE_EXPIRES_S_MAX)),
       role: optional(v.picklist(['member'])),
       access: optional(access),
     }),
     http: { method: 'POST', path: '/v1/invites', summary: 'Create an invite for one device' },
-    handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT }) => host.invite(expiresInS * 1_000),
+    handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT, access: chosen }) =>
+      host.invite(expiresInS * 1_000, granted(host, chosen)),
   },
   withdrawInvite: {
+    needs: 'reader',
     params: v.strictObject({ inviteId: hexId(16) }),
     http: {
       method: 'DELETE',
@@ -195,6 +202,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     },
   },
   readInvite: {
+    needs: 'reader',
     params: v.strictObject({ invite }),
     http: {
       method: 'POST',
@@ -206,6 +214,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 
   neighbours: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -217,6 +226,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host) => host.newcomer().poll(),
   },
   askNeighbour: {
+    needs: 'reader',
     params: v.strictObject({ id: memberId, person: optional(person), confirms: flag }),
     http: {
       method: 'POST',
@@ -228,6 +238,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host, { id, person, confirms }) => host.newcomer().ask(id, person, confirms),
   },
   confirmWords: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'POST',
@@ -239,6 +250,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     handle: (host) => host.newcomer().confirm(),
   },
   stopAsking: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'DELETE',
@@ -251,21 +263,25 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 
   door: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/door', summary: 'Read the state of pairing' },
     handle: (host) => host.session.lettingIn.info,
   },
   openDoor: {
+    needs: 'admin',
     params: v.strictObject({ forS: optional(integer(1, PAIRING_S_MAX)) }),
     http: { method: 'PUT', path: '/v1/door', summary: 'Open pairing for nearby devices', errors: ['MDNS_OFF'] },
     handle: (host, { forS = PAIRING_S_MAX }) => host.session.lettingIn.open(forS * 1_000),
   },
   closeDoor: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'DELETE', path: '/v1/door', summary: 'Close pairing' },
     handle: (host) => host.session.lettingIn.close(),
   },
   answerDoor: {
+    needs: 'admin',
     params: v.strictObject({ member: memberId, isWelcome: v.boolean(), access: optional(access) }),
     http: {
       method: 'POST',
@@ -273,15 +289,18 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       summary: 'Admit or refuse the device that is asking',
       errors: ['NOT_FOUND'],
     },
-    handle: (host, { member, isWelcome }) => host.session.lettingIn.answer(member, isWelcome),
+    handle: (host, { member, isWelcome, access: chosen }) =>
+      host.session.lettingIn.answer(member, isWelcome, isWelcome ? granted(host, chosen) : undefined),
   },
 
   relay: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/relay', summary: 'Read whether this device relays for its team' },
     handle: (host) => host.session.relay.info(),
   },
   setRelay: {
+    needs: 'reader',
     params: v.strictObject({
       enabled: v.boolean(),
       address: optional(v.nullable(v.pipe(v.string(), v.maxLength(ADDRESS_BYTES_MAX)))),
@@ -291,6 +310,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 
   dial: {
+    needs: 'reader',
     params: v.strictObject({ address }),
     http: { method: 'POST', path: '/v1/dial', summary: 'Connect to an address' },
     async handle(host, { address }) {
@@ -300,6 +320,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     },
   },
   forgetAddress: {
+    needs: 'reader',
     params: v.strictObject({ address }),
     http: { method: 'POST', path: '/v1/dial/forget', summary: 'Forget an address that was dialled' },
     async handle({ session }, { address }) {
@@ -309,15 +330,16 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 });
 
-function listMembers(host: TeamHost): readonly MemberInfo[] {
-  const engine = engineOf(host);
-  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine), routes: host.session.routes() };
-  return engine.members().map((member) => toMemberInfo(member, viewer));
-}
-
 async function listInvites(host: TeamHost): Promise<readonly InviteInfo[]> {
   const invites = await host.session.invites.list();
-  return invites.map((record) => toInviteInfo(record, whoIn(host.engine())));
+  return invites.map((record) => toInviteInfo(record, whoIn(host.engine()), granted(host) ?? 'admin'));
+}
+
+/** The access that an invite grants; `undefined` while access is off. @throws ApiError `BAD_REQUEST`. */
+function granted(host: TeamHost, chosen?: Access): Access | undefined {
+  if (engineOf(host).standing().isAccessOn) return chosen ?? DEFAULT_ACCESS;
+  if (chosen !== undefined && chosen !== 'admin') throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
+  return undefined;
 }
 
 /** Phrases are for the window only. `JSON.stringify` omits undefined fields. */

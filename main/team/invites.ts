@@ -9,8 +9,10 @@ import { randomBytes } from 'node:crypto';
 import * as v from 'valibot';
 import type { MemberId, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
+import type { Access } from '../contract/index.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
 import type { InviteRecord } from '../engine/outcomes.ts';
+import { access as accessSchema } from '../formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface NewInvite {
@@ -31,8 +33,12 @@ const ROW = v.object({
   usedBy: v.nullable(v.string()),
   usedAt: time,
   tooOldAt: time,
+  access: v.exactOptional(accessSchema),
 });
 type Row = v.InferOutput<typeof ROW>;
+
+/** Also applies to an invite that was issued before access was switched on. */
+export const DEFAULT_ACCESS: Access = 'editor';
 
 const ROWS = 'invite/';
 
@@ -52,9 +58,10 @@ export class Invites {
 
   /**
    * @param madeFor The only device that may use the invite.
+   * @param access Omit it while access is off.
    * @throws ApiError `OVERLOADED` if too many invites are open.
    */
-  issue(expiresInMs: number, madeFor: MemberId | null = null): Promise<NewInvite> {
+  issue(expiresInMs: number, madeFor: MemberId | null = null, access?: Access): Promise<NewInvite> {
     return this.#inTurn(async () => {
       await this.#dropExpired();
       const inviteId = toHex(randomBytes(INVITE_ID_BYTES));
@@ -69,6 +76,7 @@ export class Invites {
         usedBy: null,
         usedAt: null,
         tooOldAt: null,
+        ...(access && { access }),
       });
       return { inviteId, secret, expiresAt };
     });
@@ -113,13 +121,19 @@ export class Invites {
     return row.usedBy === null ? row.expiresAt > this.#wallMs() : row.usedBy === joiner && !isKnown;
   }
 
+  /** The access that an invite grants if access is on. `undefined` if the invite no longer exists. */
+  async accessOf(inviteId: string): Promise<Access | undefined> {
+    const row = await this.#find(nameOf(inviteId));
+    return row && (row.access ?? DEFAULT_ACCESS);
+  }
+
   /** Lists open and used invites, newest first. */
   async list(): Promise<readonly InviteRecord[]> {
     const now = this.#wallMs();
     const records = (await this.#store.meta(ROWS)).flatMap(({ name, bytes }): readonly InviteRecord[] => {
       const row = decodeRow(bytes);
       if (row === undefined || (row.usedBy === null && row.expiresAt <= now)) return [];
-      const { madeAt, expiresAt, usedBy, usedAt, tooOldAt } = row;
+      const { madeAt, expiresAt, usedBy, usedAt, tooOldAt, access } = row;
       return [
         {
           inviteId: name.slice(ROWS.length),
@@ -128,6 +142,7 @@ export class Invites {
           usedBy,
           usedAt,
           ...(tooOldAt !== null && { tooOldAt }),
+          ...(access && { access }),
         },
       ];
     });

@@ -91,7 +91,7 @@ export class TeamLevel {
   }
 
   /** Like `reach`. @throws ApiError `NEEDS_UPDATE` with this message, naming the devices. */
-  async require(message: 'trashNeedsUpdate' | 'countsNeedUpdate'): Promise<void> {
+  async require(message: 'accessNeedsUpdate' | 'trashNeedsUpdate' | 'countsNeedUpdate'): Promise<void> {
     if (await this.reach()) return;
     const behind = this.behind();
     const nameOf = (member: MemberId): string =>
@@ -103,13 +103,13 @@ export class TeamLevel {
     );
   }
 
-  /** The members that are not known to understand this release's level. They need an update, or to be online once. */
+  /** The members that are not known to understand this release's level. They need an update, or to be online once. Readers do not count. */
   behind(): MemberId[] {
     const { engine, self } = this.#init;
     const levels = this.#levels();
     return engine
       .members()
-      .filter(({ record }) => isActive(record.status) && record.member !== self)
+      .filter(({ record, access }) => isActive(record.status) && record.member !== self && access !== 'reader')
       .map(({ record }) => record.member)
       .filter((member) => (levels.get(member) ?? 0) < this.#own);
   }

@@ -1,4 +1,5 @@
 /** This device's membership status, as data and as a message. */
+import { isActive } from '../../p2p/index.ts';
 import { toRemovedBy, whoIn } from '../engine/outcomes.ts';
 import type { MembershipInfo } from '../contract/index.ts';
 import { formatAuthor } from '../formats/author.ts';
@@ -8,7 +9,7 @@ import { t } from '../shared/messages/membership.ts';
 
 export function membershipOf(engine: Engine): MembershipInfo {
   const { status, removal } = engine.standing();
-  if (removal === undefined) return { status, removed: null };
+  if (removal === undefined || isActive(status)) return { status, removed: null };
   return { status, removed: toRemovedBy(removal, whoIn(engine)) };
 }
 

@@ -6,7 +6,7 @@ import { PairingGate } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { DoorInfo } from '../contract/index.ts';
+import type { Access, DoorInfo } from '../contract/index.ts';
 import { wordsOf } from '../formats/member-words.ts';
 import type { PairingPrompt, Log, Offer, RunningHost } from '../engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
@@ -16,15 +16,20 @@ export interface PairingHostInit {
   readonly host: () => Promise<Pick<RunningHost, 'acceptPairing'>>;
   readonly offer: () => Offer;
   /** Issues an invite that only `joiner` can use. */
-  readonly inviteFor: (joiner: MemberId) => Promise<string>;
+  readonly inviteFor: (joiner: MemberId, access: Access | undefined) => Promise<string>;
   readonly log: Log;
   /** Called when a request arrives or ends, and when pairing opens or closes. */
   readonly onChange: () => void;
 }
 
+interface Decision {
+  readonly isWelcome: boolean;
+  readonly access: Access | undefined;
+}
+
 interface Pending {
   readonly asked: PairingPrompt;
-  readonly decide: (isWelcome: boolean) => void;
+  readonly decide: (decision: Decision) => void;
   readonly dismiss: () => void;
 }
 
@@ -95,9 +100,9 @@ export class PairingHost {
   }
 
   /** @throws ApiError `NOT_FOUND` if `joiner` has no pending request. */
-  answer(joiner: MemberId, isWelcome: boolean): DoorInfo {
+  answer(joiner: MemberId, isWelcome: boolean, access?: Access): DoorInfo {
     if (this.#pending?.asked.member !== joiner) throw new ApiError('NOT_FOUND', t.phrase('guestGone'));
-    this.#pending.decide(isWelcome);
+    this.#pending.decide({ isWelcome, access });
     return this.info;
   }
 
@@ -108,14 +113,15 @@ export class PairingHost {
 
   async #decide(asked: PairingPrompt, signal: AbortSignal): Promise<string | undefined> {
     if (!this.#door.show(asked.member)) throw new Error('the door was closed before its words were there');
-    const { promise, resolve, reject } = Promise.withResolvers<boolean>();
+    const { promise, resolve, reject } = Promise.withResolvers<Decision>();
     const dismiss = (): void => reject(new Error('nobody has decided'));
     signal.addEventListener('abort', dismiss);
     if (signal.aborted) dismiss();
     this.#pending = { asked, decide: resolve, dismiss };
     this.#init.onChange();
     try {
-      return (await promise) ? await this.#init.inviteFor(asked.member) : undefined;
+      const { isWelcome, access } = await promise;
+      return isWelcome ? await this.#init.inviteFor(asked.member, access) : undefined;
     } finally {
       this.#pending = undefined;
       this.#init.onChange();

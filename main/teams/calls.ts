@@ -50,6 +50,7 @@ function action(name: string, summary: string) {
 /** These calls also work in a window whose own team is not running. */
 export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
   teams: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -64,6 +65,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
     handle: (host) => host.teams.list(),
   },
   addTeam: {
+    needs: 'reader',
     params: v.pipe(
       v.strictObject({ name: optional(title(TEAM_NAME_BYTES_MAX)), invite: optional(invite) }),
       v.check((given) => given.name === undefined || given.invite === undefined, 'either name or invite'),
@@ -86,6 +88,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
     handle: (host, params) => host.teams.add(params),
   },
   openTeam: {
+    needs: 'reader',
     params: v.strictObject({ team, passphrase: optional(passphrase) }),
     http: {
       method: 'POST',
@@ -97,10 +100,12 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
     handle: (host, params) => host.teams.open(params),
   },
   takeTeamReminders: {
+    needs: 'reader',
     params: v.strictObject({ team }),
     handle: (host, params) => host.teams.takeReminders(params.team),
   },
   removeTeam: {
+    needs: 'reader',
     params: v.strictObject({ team }),
     http: {
       method: 'DELETE',
@@ -114,6 +119,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
 
 export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   startTeamCopy: {
+    needs: 'reader',
     params: v.pipe(
       v.strictObject({
         team,
@@ -136,6 +142,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
     handle: async (host, params) => (await host.teams.copies()).start(params),
   },
   teamCopies: {
+    needs: 'reader',
     params: noParams,
     http: {
       method: 'GET',
@@ -146,6 +153,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
     handle: async (host) => ({ copies: (await host.teams.copies()).list() }),
   },
   awaitTeamCopy: {
+    needs: 'reader',
     params: byId,
     http: {
       method: 'GET',
@@ -157,16 +165,19 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
     handle: async (host, { id }) => (await host.teams.copies()).get(id).progress(),
   },
   runTeamCopy: {
+    needs: 'reader',
     params: byId,
     http: action('run', 'Write a previewed copy'),
     handle: async (host, { id }) => (await host.teams.copies()).get(id).run(),
   },
   stopTeamCopy: {
+    needs: 'reader',
     params: byId,
     http: action('stop', 'Stop a copy'),
     handle: async (host, { id }) => (await host.teams.copies()).stop(id),
   },
   undoTeamCopy: {
+    needs: 'reader',
     params: byId,
     http: action('undo', 'Start undoing a copy or a move'),
     handle: async (host, { id }) => (await host.teams.copies()).get(id).undo(),

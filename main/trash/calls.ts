@@ -36,11 +36,13 @@ const scope = {
 
 export const TRASH_CALLS = defineCalls<TrashHost>()({
   trashContents: {
+    needs: 'reader',
     params: v.strictObject(scope),
     http: { method: 'GET', path: '/v1/trash', summary: 'Measure the Trash', query: { bucket: 'text', key: 'text' } },
     handle: async (host, params) => contentsOf(await itemsIn(host, params)),
   },
   emptyTrash: {
+    needs: 'editor',
     params: v.strictObject({ ...scope, ifUnchanged: optional(v.string()) }),
     http: {
       method: 'DELETE',
@@ -62,11 +64,13 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     },
   },
   emptying: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/trash/emptying', summary: 'Read the progress of emptying the Trash' },
     handle: (host) => ({ emptying: host.session.emptyings.progress() }),
   },
   space: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/space', summary: 'Report what takes the space' },
     async handle(host) {

@@ -38,9 +38,13 @@ export class EmptiedRows {
     return (bucket, { key, live, writtenAt }) => live === 0 && stored.has(idOf({ bucket, key, deletedAt: writtenAt }));
   }
 
-  /** Keeps a marker's deletions hidden after the marker is deleted. */
-  async add(id: string, { items }: Marker): Promise<void> {
-    await this.#records.write(EMPTIED + id, { version: FORMAT, items } satisfies Emptied);
+  /**
+   * Keeps a marker's deletions hidden after the marker is deleted.
+   * @param hasReaders Stores the whole marker, because a reader may have missed it.
+   */
+  async add(id: string, marker: Marker, hasReaders = false): Promise<void> {
+    const list: Emptied = hasReaders ? marker : { version: FORMAT, items: marker.items };
+    await this.#records.write(EMPTIED + id, list);
   }
 
   /** Deletes the lists whose tombstones have all been collected or overwritten. */

@@ -4,15 +4,18 @@
  *     marker arrives ─► forget its versions ─► writes delivered ─► confirm
  *     all have confirmed ─► one member frees the files' parts ─► deletes the marker, then the confirmations
  *
+ * Readers forget the versions but confirm nothing, and nobody waits for them.
+ *
  * Each pass derives the next steps from the records, so it can be repeated and needs no state from before a restart.
  * Passes run when a record or a member changes. A timer runs only while this device has a step to retry.
  */
 import { isActive, TRASH_BUCKET, type MemberId, type Store } from '../../p2p/index.ts';
 import type { Emptying } from '../contract/index.ts';
+import { isReader, mayHoldWrites } from '../engine/access.ts';
 import type { Engine, Log } from '../engine/engine.ts';
 import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
 import type { ReceivedMarkers } from './received-markers.ts';
-import { decodeMarker, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
+import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
 
 export interface EmptyingsInit {
   readonly engine: Engine;
@@ -147,15 +150,17 @@ export class Emptyings {
     const open: Open[] = [];
     for (const { key } of markers.filter(({ live }) => live > 0)) {
       const id = key.slice(MARKER.length);
-      const marker = received.all.get(id) ?? (await this.#receive(id));
+      const marker = received.all.get(id) ?? (await this.#receive(MARKER, id));
       const heard = new Set(confirmations.filter((one) => one.id === id).map(({ member }) => member));
       if (marker !== undefined) open.push({ id, marker, heard });
     }
     this.#open = open;
     this.#publish();
+    const finished = isReader(engine) ? await this.#receiveFinished() : [];
     for (const id of received.all.keys())
-      if (!open.some((one) => one.id === id)) await received.expire(id, ended.get(id));
+      if (!open.some((one) => one.id === id) && !finished.includes(id)) await received.expire(id, ended.get(id));
     if (!isActive(engine.standing().status)) return true;
+    if (isReader(engine)) return this.#forgetAll();
     const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
     if (!this.#isFinisher()) return isConfirmed;
     for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
@@ -166,8 +171,24 @@ export class Emptyings {
     return isConfirmed;
   }
 
-  async #receive(id: string): Promise<Marker | undefined> {
-    const marker = decodeMarker(await this.#records.read(MARKER + id));
+  /** Receives the markers that were finished without this reader. Returns the ids of all finished markers. */
+  async #receiveFinished(): Promise<readonly string[]> {
+    const lists = await this.#records.list(EMPTIED);
+    const ids = lists.filter(({ live }) => live > 0).map(({ key }) => key.slice(EMPTIED.length));
+    for (const id of ids) if (!this.#init.received.all.has(id)) await this.#receive(EMPTIED, id);
+    return ids;
+  }
+
+  /** @returns true if this device has none of the received markers' versions left. */
+  async #forgetAll(): Promise<boolean> {
+    const { received } = this.#init;
+    let isDone = true;
+    for (const id of received.all.keys()) if ((await received.sweep(id)) !== 'done') isDone = false;
+    return isDone;
+  }
+
+  async #receive(prefix: string, id: string): Promise<Marker | undefined> {
+    const marker = decodeMarker(await this.#records.read(prefix + id));
     if (marker !== undefined) await this.#init.received.add(id, marker);
     this.#emptied.invalidate();
     return marker;
@@ -193,7 +214,7 @@ export class Emptyings {
    */
   #holdsUndeliveredWrites(): boolean {
     const { engine, self } = this.#init;
-    const peers = engine.members().filter(({ record }) => record.member !== self);
+    const peers = engine.members().filter(({ record, access }) => record.member !== self && access !== 'reader');
     const isFull = ({ record }: (typeof peers)[number]): boolean => engine.isLowOnDisk(record.member);
     if (peers.some((peer) => peer.hintsFor > 0 && !isFull(peer))) return true;
     const { unconfirmed, isWhole } = engine.writes();
@@ -219,8 +240,9 @@ export class Emptyings {
     if (files.length > 0 && !(await this.#init.free(files))) return this.#members().some(({ isOnline }) => !isOnline);
     // A marker can arrive before its bucket's settings. A deletion would then only become its sibling.
     await this.#records.setUp();
+    const hasReaders = this.#init.engine.members().some(({ access }) => access === 'reader');
     for (const { id, marker } of ready) {
-      await this.#emptied.add(id, marker);
+      await this.#emptied.add(id, marker, hasReaders);
       await this.#records.write(MARKER + id, undefined);
     }
     await this.#emptied.prune();
@@ -229,16 +251,21 @@ export class Emptyings {
 
   /** The online member with the lowest id finishes. Two members that disagree about it repeat harmless steps. */
   #isFinisher(): boolean {
-    const online = this.#members().filter(({ isOnline }) => isOnline);
+    const online = this.#members().filter(({ isOnline, mayWrite }) => isOnline && mayWrite);
     return online.map(({ member }) => member).sort()[0] === this.#init.self;
   }
 
-  #members(): readonly { readonly member: MemberId; readonly isOnline: boolean }[] {
+  /** The members to wait for. One that is handing over cannot confirm, so the wait lasts until it has finished. */
+  #members(): readonly { readonly member: MemberId; readonly isOnline: boolean; readonly mayWrite: boolean }[] {
     const { engine, self } = this.#init;
     return engine
       .members()
-      .filter(({ record }) => isActive(record.status))
-      .map(({ record: { member }, liveness }) => ({ member, isOnline: member === self || liveness === 'alive' }));
+      .filter((one) => isActive(one.record.status) && mayHoldWrites(one))
+      .map(({ record: { member }, liveness, access }) => ({
+        member,
+        isOnline: member === self || liveness === 'alive',
+        mayWrite: access !== 'reader',
+      }));
   }
 
   #publish(): void {

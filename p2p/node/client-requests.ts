@@ -27,7 +27,7 @@ import { GOING, outOfTeam } from '../membership/departures.ts';
 import { NOT_ADMIN } from '../membership/grants.ts';
 import type { LocalMember } from '../membership/local-member.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { PARTS_BUCKET } from '../ports.ts';
+import { FOLDER_BUCKETS, PARTS_BUCKET } from '../ports.ts';
 import { isOneEnough, isPossible, quorumSize } from '../quorum/quorum-size.ts';
 import type { ReaderRole } from '../readers/reader-role.ts';
 import type { GetCoordinator } from '../reads/get-coordinator.ts';
@@ -393,7 +393,7 @@ export class ClientRequests {
       const settings = { ...buckets.settings(bucket), ...change };
       const { n, r, w, historyVersions, historyDays } = settings;
       // An editor makes folders, which gives a bucket its first settings.
-      if (access.of(self) !== 'admin' && buckets.get(bucket) !== undefined) {
+      if (access.of(self) !== 'admin' && buckets.get(bucket) !== undefined && !bucket.startsWith(FOLDER_BUCKETS)) {
         refusal = NOT_ADMIN;
         return undefined;
       }

@@ -116,7 +116,14 @@ test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
   await send('GET /v1/relay');
   const { phoneId } = await json('POST /v1/phones', { body: { name: 'Phone', host: '127.0.0.1' } });
   await send('GET /v1/phones');
+  await send(`PUT /v1/phones/${phoneId}`, { body: { readOnly: true } });
+  await send(`PUT /v1/phones/${UNKNOWN_ID}`, { body: { readOnly: true }, status: 404 });
   await send(`DELETE /v1/phones/${phoneId}`);
+  await send('PUT /v1/access', { body: { enabled: true } });
+  await send(`PUT /v1/members/${ben.memberId}/access`, { body: { access: 'admin' } });
+  await send(`PUT /v1/members/${UNKNOWN_ID}/access`, { body: { access: 'admin' }, status: 404 });
+  for (const name of ['access', 'kept', 'kept/export']) await send(`GET /v1/${name}`);
+  await send('DELETE /v1/kept');
 });
 
 test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, async () => {

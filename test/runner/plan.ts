@@ -103,6 +103,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'the code of an earlier release, which needs the git history',
     files: [
+      'test/cluster/access.test.ts',
       'test/cluster/batches.test.ts',
       'test/cluster/columns.test.ts',
       'test/cluster/ids.test.ts',

@@ -41,5 +41,5 @@ export function linkRoute(own: Dispatch, teams?: WindowTeams): Route {
     );
     await transfers.sendFound(exchange, found);
   };
-  return { method: 'GET', path: `/${LINKS_DIR}/:id`, operation: OPERATION, handle };
+  return { method: 'GET', path: `/${LINKS_DIR}/:id`, needs: 'reader', operation: OPERATION, handle };
 }

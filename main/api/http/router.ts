@@ -1,5 +1,6 @@
 /** Matches requests to routes by path segment. `:name` matches any one segment. */
 import { ApiError } from '../../contract/api-error.ts';
+import type { Access } from '../../contract/index.ts';
 import type { Method } from '../../engine/call.ts';
 import type { Exchange } from './exchange.ts';
 import type { Operation } from './operation.ts';
@@ -9,6 +10,8 @@ export type Handler = (exchange: Exchange, args: Readonly<Record<string, string>
 export interface Route {
   readonly method: Method;
   readonly path: string;
+  /** The least access that the route needs, checked before the body is read. With `call`, the route's call checks it. */
+  readonly needs: Access | 'call';
   readonly operation: Operation;
   readonly handle: Handler;
 }

@@ -297,7 +297,12 @@ export class OwnPhones implements PhoneRegistry {
     const phone = this.#keys.find(phoneId, key);
     if (phone === undefined) return undefined;
     return {
-      dispatch: phoneDispatch(dispatch, phone.name, () => this.#isLetIn(phoneId)),
+      dispatch: phoneDispatch(
+        dispatch,
+        phone.name,
+        () => this.#isLetIn(phoneId),
+        () => this.#keys.isReadOnly(phoneId),
+      ),
       onOpen: (end) => {
         // The key may have been revoked during the handshake.
         if (!this.#keys.has(phoneId)) end(NO_KEY);

@@ -2,8 +2,10 @@
 import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../contract/index.ts';
 import { withoutPaths } from '../../jobs/calls.ts';
+import { checkParams } from '../../formats/schemas.ts';
 import { CALLS, isCallName } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
+import { t as accessText } from '../../shared/messages/access.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
@@ -25,8 +27,14 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
 /**
  * Wraps the dispatcher for one phone.
  * @param isLetIn Checked before and after each call, so that a revoked key gets no result.
+ * @param isReadOnly The phone's current setting.
  */
-export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: () => boolean): SessionDispatch {
+export function phoneDispatch(
+  dispatch: SessionDispatch,
+  name: string,
+  isLetIn: () => boolean,
+  isReadOnly: () => boolean,
+): SessionDispatch {
   const checkKey = (): void => {
     if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
   };
@@ -35,18 +43,31 @@ export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: 
       checkKey();
       const access = isCallName(call) ? CALLS[call].phone : undefined;
       if (access === undefined) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
+      if (isReadOnly() && !onlyReads(call, params)) throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
       const result = await dispatch.call(call, params).catch((error: unknown) => {
         throw withoutPath(error);
       });
       checkKey();
-      return access === true ? result : access(result, { name });
+      return access === true ? result : access(result, { name, isReadOnly: isReadOnly() });
     },
-    onEvent: (handler) =>
-      dispatch.onEvent((event) => {
+    onEvent(handler) {
+      let wasReadOnly = isReadOnly();
+      return dispatch.onEvent((event) => {
+        if (event.type === 'phones' && wasReadOnly !== isReadOnly() && isLetIn()) {
+          wasReadOnly = !wasReadOnly;
+          handler({ type: 'members' });
+        }
         if (PHONE_EVENTS.has(event.type) && isLetIn())
           handler(event.type === 'job' ? { ...event, job: withoutPaths(event.job) } : event);
-      }),
+      });
+    },
   };
+}
+
+function onlyReads<C extends CallName>(name: C, params: unknown): boolean {
+  const call: (typeof CALLS)[C] = CALLS[name];
+  const { needs } = call;
+  return (typeof needs === 'string' ? needs : needs(checkParams(call.params, params))) === 'reader';
 }
 
 /** Removes the file path from a disk error. */

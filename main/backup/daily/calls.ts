@@ -19,11 +19,13 @@ const passphrase = v.pipe(
 
 export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
   backups: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/backups', summary: 'Read the state of daily backups', body: withoutPhrase },
     handle: ({ backups }) => backups.state(),
   },
   setBackups: {
+    needs: 'reader',
     params: v.strictObject({
       dir: optional(absolutePath),
       keep: optional(integer(1, KEEP_MAX)),
@@ -36,6 +38,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
     },
   },
   stopBackups: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'DELETE', path: '/v1/backups', summary: 'Switch daily backups off', query: {} },
     async handle({ backups }) {
@@ -44,6 +47,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
     },
   },
   runBackup: {
+    needs: 'reader',
     params: v.strictObject({ waitMs: optional(timeoutMs) }),
     http: {
       method: 'POST',
@@ -59,6 +63,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
     },
   },
   listBackups: {
+    needs: 'reader',
     params: v.strictObject({ dir: optional(absolutePath) }),
     http: { method: 'GET', path: '/v1/backups/list', summary: 'List the backups in a folder', query: { dir: 'text' } },
     async handle({ backups }, { dir = backups.state().dir }) {
@@ -67,6 +72,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
     },
   },
   restoreBackup: {
+    needs: 'editor',
     params: v.strictObject({ ...backupSource.entries, dryRun: flag, bringBack: flag }),
     http: {
       method: 'POST',

@@ -1,5 +1,7 @@
 /** Backs up the team each day into a folder of this device. Runs and changes of the settings take turns. */
 import { createHash } from 'node:crypto';
+import { isActive } from '../../../p2p/index.ts';
+import { mayHoldWrites } from '../../engine/access.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { BackupState, BackupSummary, LastBackup, Params } from '../../contract/index.ts';
 import { noTeam } from '../../engine/call.ts';
@@ -139,13 +141,13 @@ export class DailyBackups {
     this.#checkedWallMs = wallMs;
     const team = this.#init.team();
     if (hasSlept || team === undefined || this.#settings?.owner !== ownerOf(team) || this.#running) return;
-    const { alive, members } = team.engine.overview();
+    const holders = team.engine.members().filter((one) => isActive(one.record.status) && mayHoldWrites(one));
     const now = {
       wallMs,
       restedMs: this.#init.nowMs() - this.#endedMs,
       failures: this.#failures,
       isFolderMissing: this.#error?.code === 'NOT_FOUND',
-      isEveryoneOnline: alive === members,
+      isEveryoneOnline: holders.every(({ liveness }) => liveness === 'alive'),
     };
     if (isDue(this.#settings.last, now)) await this.#enqueueRun();
   }

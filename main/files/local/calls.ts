@@ -17,6 +17,7 @@ const CHECKED_AT_ONCE = 4;
 
 export const LOCAL_CALLS = defineCalls<LocalHost>()({
   localFile: {
+    needs: 'reader',
     params: v.strictObject(keyName),
     http: {
       method: 'GET',
@@ -27,6 +28,7 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
     handle: (host, name) => host.session.local.presence(name),
   },
   localFiles: {
+    needs: 'reader',
     params: v.strictObject({
       bucket,
       prefix: optional(prefix),
@@ -50,6 +52,7 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
     },
   },
   keepLocal: {
+    needs: 'reader',
     params: v.strictObject({ bucket, key: optional(key), prefix: optional(prefix), isKept: v.boolean() }),
     http: {
       method: 'PUT',
@@ -63,11 +66,13 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
     },
   },
   localCopies: {
+    needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/local', summary: 'Read the size and limit of this device’s local copies' },
     handle: (host) => host.session.local.report(),
   },
   limitLocalCopies: {
+    needs: 'reader',
     params: v.strictObject({ bytesMax: integer(0, Number.MAX_SAFE_INTEGER) }),
     http: { method: 'PUT', path: '/v1/local', summary: 'Limit the size of this device’s local copies' },
     async handle(host, { bytesMax }) {

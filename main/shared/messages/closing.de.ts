@@ -8,6 +8,15 @@ export default {
     noTeamDetail: 'Dieses Gerät ist in keinem Team und übergibt deshalb nichts.',
     alone: 'Nur auf diesem Gerät',
     aloneDetail: 'Noch ist niemand sonst im Team, deshalb hat kein anderes Gerät eine Kopie.',
+    onlyReadersDetail: 'Die anderen Geräte dürfen nur lesen, daher zählen ihre Kopien nicht.',
+    readerDetail: 'Dieses Gerät liest nur, daher muss es nichts übergeben.',
+    keptDetail: `{ $count ->
+      [one] Eine frühere Änderung liegt nur auf diesem Gerät.
+     *[other] { $digits } frühere Änderungen liegen nur auf diesem Gerät.
+    }`,
+    handingOver: 'Übergabe läuft…',
+    handingOverDetail:
+      'Dieses Gerät darf jetzt nur lesen und übergibt die Änderungen der anderen noch an die übrigen Geräte.',
     localOnly: `{ $amount ->
       [atLeast] Mindestens { $digits } nur hier
      *[other] { $digits } nur hier

@@ -6,6 +6,14 @@ export const t = translator('closing', {
   noTeamDetail: 'This device is in no team, so it hands nothing over.',
   alone: 'On this device only',
   aloneDetail: 'Nobody else is in the team yet, so no other device has a copy.',
+  onlyReadersDetail: 'The other devices may only read, so their copies do not count.',
+  readerDetail: 'This device only reads, so nothing waits to be handed over.',
+  keptDetail: `{ $count ->
+    [one] One earlier change is kept on this device only.
+   *[other] { $digits } earlier changes are kept on this device only.
+  }`,
+  handingOver: 'Handing over…',
+  handingOverDetail: 'This device may only read now, and still hands its teammates’ changes to the other devices.',
   localOnly: `{ $amount ->
     [atLeast] { $digits } or more only here
    *[other] { $digits } only here

@@ -16,6 +16,11 @@ export default {
     notOnPhones: 'Das geht auf einem Handy nicht. Erledigen Sie es am Computer.',
     notInTrash: 'Das liegt nicht im Papierkorb.',
     trashChanged: 'Der Inhalt des Papierkorbs hat sich inzwischen geändert. Es wurde nichts geleert.',
+    accessNeedsUpdate: `{ $count ->
+    [0] Die Rechte lassen sich nicht einschalten, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [one] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
+   *[other] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
+  }`,
     trashNeedsUpdate: `{ $count ->
     [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einem älteren Ringleaf beitritt.
     [one] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.

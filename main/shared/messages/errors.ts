@@ -18,6 +18,11 @@ export const t = translator('memberErrors', {
   notOnPhones: 'This cannot be done on a phone. Do it on the computer.',
   notInTrash: 'This is not in the Trash.',
   trashChanged: 'The contents of the Trash have changed meanwhile. Nothing was emptied.',
+  accessNeedsUpdate: `{ $count ->
+    [0] Access cannot be switched on while a device with an older Ringleaf is joining.
+    [one] Access cannot be switched on yet. Update Ringleaf on { $names }, and let that device be online once.
+   *[other] Access cannot be switched on yet. Update Ringleaf on { $names }, and let those devices be online once.
+  }`,
   trashNeedsUpdate: `{ $count ->
     [0] The Trash cannot be emptied while a device with an older Ringleaf is joining.
     [one] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let that device be online once.

@@ -14,6 +14,8 @@ export const INVITE_ID_BYTES = 8;
 export const INVITE_SECRET_BYTES = 16;
 /** The version byte is this plus the team's level, so that an older release rejects the invite and names the cause. */
 const FIRST_VERSION = 1;
+/** An invite of a team with access on ends with an index into this list. */
+const ACCESS = ['reader', 'editor', 'admin'] as const;
 const PREFIX = 'ringleaf://join/';
 const TEXT_MAX_CHARS = 8_192;
 
@@ -32,6 +34,8 @@ export interface Invite {
   readonly expiresAt: number;
   /** The level that a release needs to read the invite. Absent for level 0. */
   readonly level?: number;
+  /** What the invite grants, for the joiner's information. The inviter's own record of the invite decides. */
+  readonly access?: (typeof ACCESS)[number];
 }
 
 export class InviteInvalidError extends Error {
@@ -47,6 +51,7 @@ export function encodeInvite(invite: Invite): string {
   writer.text(invite.inviter).raw(invite.inviteId).raw(invite.secret).varint(invite.expiresAt);
   writer.varint(invite.addresses.length);
   for (const address of invite.addresses) writer.text(withoutMember(address, invite.inviter));
+  if (invite.access !== undefined) writer.u8(ACCESS.indexOf(invite.access));
   const text = PREFIX + toBase64url(writer.finish());
   decodeInvite(text);
   return text;
@@ -93,7 +98,18 @@ function decodeBody(reader: ByteReader): Invite {
   const count = reader.varint(ADVERTISED_ADDRESSES_MAX);
   const addresses: string[] = [];
   for (let index = 0; index < count; index += 1) addresses.push(reader.text(ADDRESS_BYTES_MAX));
+  const access = level > 0 && reader.left > 0 ? ACCESS[reader.varint(ACCESS.length - 1)] : undefined;
   reader.end();
   if (teamId === '' || inviter === '' || count === 0) throw new InviteInvalidError('The invite is empty.');
-  return { teamId, teamName, inviter, addresses, inviteId, secret, expiresAt, ...(level > 0 && { level }) };
+  return {
+    teamId,
+    teamName,
+    inviter,
+    addresses,
+    inviteId,
+    secret,
+    expiresAt,
+    ...(level > 0 && { level }),
+    ...(access && { access }),
+  };
 }

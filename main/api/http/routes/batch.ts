@@ -14,6 +14,7 @@ export function batchRoute(dispatch: Dispatch): Route {
   return {
     method: 'POST',
     path: '/v1/buckets/:bucket/batch',
+    needs: 'call',
     operation: {
       id: 'batch',
       summary: 'Write, delete and read many keys',

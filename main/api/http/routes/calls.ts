@@ -22,6 +22,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
   return {
     method,
     path,
+    needs: 'call',
     operation: {
       id: name,
       summary,

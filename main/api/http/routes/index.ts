@@ -27,5 +27,17 @@ export function allRoutes(
     linkRoute(dispatch, teams),
     ...memberRoutes(backend, () => routes),
   ];
-  return routes;
+  return routes.map((route) => withAccessCheck(route, dispatch));
+}
+
+function withAccessCheck(route: Route, dispatch: Dispatch): Route {
+  const { needs, handle } = route;
+  if (needs === 'call' || needs === 'reader') return route;
+  return {
+    ...route,
+    handle(exchange, args) {
+      dispatch.require(needs);
+      return handle(exchange, args);
+    },
+  };
 }

@@ -52,6 +52,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: KEY,
+      needs: 'reader',
       operation: {
         id: 'get',
         summary: 'Read a key',
@@ -90,6 +91,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'PUT',
       path: KEY,
+      needs: 'editor',
       operation: {
         id: 'put',
         summary: 'Write a value or a file',
@@ -121,6 +123,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: `${KEY}/upload`,
+      needs: 'reader',
       operation: {
         id: 'uploadProgress',
         tag: 'files',
@@ -140,6 +143,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'PATCH',
       path: KEY,
+      needs: 'editor',
       operation: {
         id: 'patch',
         summary: 'Change fields of a JSON record',
@@ -170,6 +174,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'DELETE',
       path: KEY,
+      needs: 'editor',
       operation: {
         id: 'delete',
         summary: 'Delete the versions of a key that were read',
@@ -189,6 +194,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
     {
       method: 'GET',
       path: `${KEY}/history`,
+      needs: 'reader',
       operation: {
         id: 'history',
         summary: 'List the versions of a key, newest first',

@@ -14,6 +14,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
     {
       method: 'GET',
       path: '/healthz',
+      needs: 'reader',
       operation: {
         id: 'health',
         tag: 'status',
@@ -32,6 +33,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
     {
       method: 'GET',
       path: '/metrics',
+      needs: 'reader',
       operation: {
         id: 'metrics',
         tag: 'status',
@@ -45,6 +47,7 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
     {
       method: 'GET',
       path: '/v1/openapi.json',
+      needs: 'reader',
       operation: {
         id: 'openApi',
         tag: 'status',

@@ -36,6 +36,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
     {
       method: 'POST',
       path: '/v1/buckets/:bucket/import',
+      needs: 'editor',
       operation: {
         id: 'importSheet',
         tag: 'sheets',
@@ -95,6 +96,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
     {
       method: 'GET',
       path: '/v1/buckets/:bucket/export',
+      needs: 'reader',
       operation: {
         id: 'exportSheet',
         tag: 'sheets',

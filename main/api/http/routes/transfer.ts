@@ -2,12 +2,14 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import { markStale } from '../../../engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
+import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../formats/names.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
+import { keptLines } from '../../../backup/kept-lines.ts';
+import type { ExportLine } from '../../../backup/backup-line.ts';
 import { exportLines } from '../../../backup/transfer-export.ts';
 import { importLines } from '../../../backup/transfer-import.ts';
 import type { Watchers } from '../watch.ts';
@@ -44,6 +46,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
     {
       method: 'GET',
       path: '/v1/watch',
+      needs: 'reader',
       operation: {
         id: 'watch',
         tag: 'records',
@@ -69,6 +72,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
     {
       method: 'GET',
       path: '/v1/export',
+      needs: 'reader',
       operation: {
         id: 'exportBackup',
         tag: 'backup',
@@ -90,33 +94,35 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
       },
       handle: (exchange) =>
         inTurn(async () => {
-          const { request, method, query, response } = exchange;
+          const { query, response } = exchange;
           const { bucket, format, reachable } = pick(query, EXPORT_QUERY);
           const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
           const isReachable = reachable === true;
           if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
           const lines = exportLines(dispatch.engine(), only, {
             isReachable,
+            kept: dispatch.kept(),
             onStale: (missed) => markStale(response, missed),
           });
-          let next = await lines.next();
-          let withoutContents = 0;
-          const hasTrailer = isReachable && method !== 'HEAD' && request.httpVersion !== '1.0';
-          if (hasTrailer) response.setHeader('Trailer', WITHOUT_CONTENTS);
-          response.setHeader('Content-Type', 'application/x-ndjson; charset=utf-8');
-          setSafeHeaders(response);
-          while (next.done !== true && !response.destroyed) {
-            if (next.value.isWithoutContents === true) withoutContents += 1;
-            if (!response.write(next.value.text)) await drained(response);
-            next = await lines.next();
-          }
-          if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
-          response.end();
+          await sendLines(exchange, lines, isReachable);
         }),
+    },
+    {
+      method: 'GET',
+      path: '/v1/kept/export',
+      needs: 'reader',
+      operation: {
+        id: 'exportKept',
+        tag: 'access',
+        summary: 'Export the kept changes as a backup that an editor can import',
+        responses: { 200: { description: 'JSON Lines.', content: BACKUP } },
+      },
+      handle: (exchange) => inTurn(() => sendLines(exchange, keptLines(dispatch.kept()), false)),
     },
     {
       method: 'POST',
       path: '/v1/import',
+      needs: 'editor',
       operation: {
         id: 'importBackup',
         tag: 'backup',
@@ -143,4 +149,24 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
         }),
     },
   ];
+}
+
+async function sendLines(
+  { request, method, response }: Exchange,
+  lines: AsyncGenerator<ExportLine, void>,
+  isReachable: boolean,
+): Promise<void> {
+  let next = await lines.next();
+  let withoutContents = 0;
+  const hasTrailer = isReachable && method !== 'HEAD' && request.httpVersion !== '1.0';
+  if (hasTrailer) response.setHeader('Trailer', WITHOUT_CONTENTS);
+  response.setHeader('Content-Type', 'application/x-ndjson; charset=utf-8');
+  setSafeHeaders(response);
+  while (next.done !== true && !response.destroyed) {
+    if (next.value.isWithoutContents === true) withoutContents += 1;
+    if (!response.write(next.value.text)) await drained(response);
+    next = await lines.next();
+  }
+  if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
+  response.end();
 }

@@ -19,6 +19,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       asked.push(command);
       return Promise.resolve(answer(command));
     },
+    standing: () => ({ status: 'up', access: 'admin' }),
     onKeyChange: () => () => undefined,
     onNotice: (handler: (notice: Notice) => void) => {
       listeners.add(handler);
@@ -44,6 +45,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       local: { onChange: () => () => undefined },
       reminders: { onChange: () => () => undefined },
       emptyings: { onChange: () => () => undefined },
+      kept: { onChange: () => () => undefined },
       jobs: { onChange: () => () => undefined },
       mirrors: { onChange: () => () => undefined },
     },

@@ -21,6 +21,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
     backups: {} as never,
     session: {
       files: { scarce: undefined },
+      kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
       level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },
     },
     exportSheet: (...args) => new SheetExport(...args),

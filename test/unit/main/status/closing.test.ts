@@ -75,3 +75,18 @@ test('TS-4 the texts match the counts', () => {
   );
   assert.equal(about({ readOnly: 'The disk is full.' }).detail, 'The disk is full.');
 });
+
+test('AX-36 a reader is safe to close once it has handed over, and its copies count for nothing', () => {
+  const access = { own: 'reader', handingOver: false, kept: 0 } as const;
+  const stale = { ...QUIET.writes, hereOnly: 2, unconfirmed: 2 };
+  const reader = { ...QUIET, members: 2, readers: 1, writes: stale };
+  assert.equal(closingOf({ ...reader, access }).verdict, 'safe');
+  assert.match(closingOf({ ...reader, access: { ...access, kept: 2 } }).detail, /only reads.*2 earlier changes/);
+  const handing = closingOf({ ...reader, access: { ...access, handingOver: true } });
+  assert.deepEqual([handing.isSafe, handing.words], [false, 'Handing over…']);
+  const only = closingOf({ ...QUIET, members: 2, readers: 1, access: { ...access, own: 'admin' } });
+  assert.deepEqual(
+    [only.verdict, only.detail],
+    ['alone', 'The other devices may only read, so their copies do not count.'],
+  );
+});

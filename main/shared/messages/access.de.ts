@@ -1,0 +1,14 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './access.ts';
+
+export default {
+  accessErrors: {
+    needsEditor: 'Dieses Gerät darf nur lesen. Ein Administrator kann das ändern: { $names }.',
+    needsAdmin: 'Das kann nur ein Administrator: { $names }.',
+    phoneReadOnly: 'Dieses Handy darf nur lesen. Das lässt sich am Computer ändern.',
+    forbidden: 'Dieses Gerät darf das nicht: { $reason }',
+    accessOff: 'In diesem Team dürfen alle alles. Schalten Sie zuerst die Rechte ein.',
+    accessStaysOn:
+      'Die Rechte lassen sich nicht ausschalten. Damit alle alles dürfen, machen Sie jedes Gerät zum Administrator.',
+  },
+} satisfies Translation<typeof t>;
