@@ -167,7 +167,12 @@ export class AccessLog {
     if (statement.kind === 'enable') return this.#mayEnable(by, from);
     if (statement.kind !== 'confirm' && !this.#wasAuthorized(statement)) return false;
     // An editor passes on what it took before it heard of the signer's confirmation.
-    if (from !== by && sender?.access === 'editor') return true;
+    return (from !== by && sender?.access === 'editor') || this.#isInLine(statement);
+  }
+
+  /** Whether the signer is in the team, within its quota, and ignores none of its confirmations. */
+  #isInLine(statement: Statement): boolean {
+    const { by } = statement;
     const signer = this.#standings.get(by);
     if (signer === undefined || signer.isRemoved) return false;
     if (signer.access !== 'admin' && (this.#signed.get(by)?.length ?? 0) >= UNAUTHORIZED_MAX && !this.#isDue(statement))

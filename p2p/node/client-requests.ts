@@ -82,6 +82,8 @@ const GRANTS: ReadonlySet<Command['kind']> = new Set(['enable-access', 'grant', 
 
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 
+type TeamCommand = CommandOf<'repair' | 'leave' | 'remove-member' | 'enable-access' | 'grant' | 'admit' | 'rename'>;
+
 /** Commands that a member refuses once it is out of the team. */
 const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set([...WRITES, ...GRANTS, 'repair']);
 
@@ -229,6 +231,13 @@ export class ClientRequests {
         return respond({ kind: 'forgotten-set' });
       case 'forget':
         return forgetVersions(this.#team, this.#parts.replica, command.keys, respond);
+      default:
+        return this.#serveTeam(command, respond);
+    }
+  }
+
+  #serveTeam(command: TeamCommand, respond: (outcome: Outcome) => void): void {
+    switch (command.kind) {
       case 'repair':
         if (this.#team.isCopyOnly) return this.#parts.reader.followNow(respond);
         return repairNow(this.#team, this.#parts.antiEntropy, command.bucket, respond);

@@ -436,7 +436,12 @@ export class Node {
         kernel.reject(from, error);
       }
     }
-    this.peerLimiter.take(from, requests, (request, answer) => this.#serve(from, request, answer));
+    this.peerLimiter.take(from, requests, (request, answer) => {
+      // The sender may have been demoted while its request waited.
+      if (team.access.isReader(from) && !isTakenFromReader(request)) answer();
+      else if (team.isCopyOnly) this.#reader.serve(request, answer);
+      else this.#serve(from, request, answer);
+    });
   }
 
   /** Handles a message, or adds it to `requests` if it has to be admitted first. */
@@ -490,9 +495,6 @@ export class Node {
   /** Every handler calls `answer`, now or in a later step. */
   #serve(from: string, request: CountedRequest, answer: Answer): void {
     const { team } = this.core;
-    // The sender may have been demoted while its request waited.
-    if (team.access.isReader(from) && !isTakenFromReader(request)) return answer();
-    if (team.isCopyOnly) return this.#reader.serve(request, answer);
     switch (request.kind) {
       case 'hand-over':
         return takeHandover(
