@@ -220,6 +220,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   },
   'test/e2e/following.test.ts': { reason: 'only a rename and an edit made apart', only: ['MV-30 '] },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
+  'test/sim/access/seeds.test.ts': { reason: 'the first 10 random seeds', env: { SIM_SEEDS: '10' } },
   'test/sim/moves/moves.test.ts': {
     reason: 'the first 15 random seeds, and all regression seeds',
     env: { SIM_SEEDS: '60' },

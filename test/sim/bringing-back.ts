@@ -38,7 +38,8 @@ export class BringingBack {
       backup: { context, siblings },
     } = record;
     this.#sim.queue.after(AGAIN_MS, () => {
-      const member = this.#sim.members.get(name) ?? this.#sim.running()[0];
+      // A reader hands the records to somebody who may write.
+      const member = [this.#sim.members.get(name), ...this.#sim.running()].find((one) => one !== undefined && one.access !== 'reader');
       if (member?.isRunning !== true || member.isFrozen) return this.#bring(name, record);
       return member.execute({ kind: 'import', bucket, key, context, siblings, dryRun: false }, (outcome) => {
         if (outcome?.kind === 'imported') this.#left -= 1;

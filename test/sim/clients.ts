@@ -4,6 +4,7 @@ import type { Command, ExportOutcome, Outcome, ReadOutcome } from '../../p2p/ker
 import { isKeyCommand } from '../../p2p/kernel/commands.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
+import { watchForbidden } from './checkers/access.ts';
 import { checkCopies, checkHolders, isRingMoving } from './checkers/copies.ts';
 import { checkReading } from './checkers/corruption.ts';
 import { watchDenied } from './checkers/denied.ts';
@@ -321,6 +322,7 @@ export class Clients {
   /** Starts the checkers of a request, and returns the callback for its outcome. */
   #watch(operation: Operation, member: SimMember, command: Command, done: Done): Done {
     const judge = this.#progress.begin(operation);
+    const judgeForbidden = watchForbidden(member, command);
     const judgeFound =
       command.kind === 'get'
         ? watchFound(this.#sim, this.#history, member, [
@@ -342,13 +344,15 @@ export class Clients {
         : undefined;
     const judgePartial = watchPartial(this.#sim, member, command.kind === 'list' ? command.bucket : undefined);
     return (outcome) => {
-      const mayRefuse = this.#sim.hadClones || member.node?.core.fencing.epoch.isSure === false;
+      // A promoted reader writes only once it has met an editor or an administrator.
+      const mayRefuse = this.#sim.hadClones || this.#sim.readers.has(member.name) || member.node?.core.fencing.epoch.isSure === false;
       demand(
         outcome?.kind !== 'quarantined' || mayRefuse,
         'replies',
         () => `${member.name} takes itself for one of two, and nobody runs twice`,
       );
       judge(outcome);
+      judgeForbidden(outcome);
       judgeOverlooked?.(outcome);
       if (ref !== undefined && this.#history.knowsAll && outcome?.kind === 'read' && !outcome.isMaybeStale)
         judgeDenied?.(ref, new Set(outcome.siblings.map(({ dot }) => this.#history.writeOf(ref, dot).id)));
@@ -385,10 +389,10 @@ export class Clients {
 
 /**
  * True for failures that any request may meet: the member stopped, reached too few peers, was overloaded, was cloned,
- * or did not yet know whether its store is stale.
+ * did not yet know whether its store is stale, or lacks the access.
  */
 function isRefused(outcome: Outcome | undefined): boolean {
-  return outcome === undefined || ['unreachable', 'overloaded', 'no-team', 'quarantined'].includes(outcome.kind);
+  return outcome === undefined || ['unreachable', 'overloaded', 'no-team', 'quarantined', 'forbidden'].includes(outcome.kind);
 }
 
 function lookOf({ verb, bucket, key, settings }: Operation): Command {

@@ -1,4 +1,5 @@
 /** Simulates departures: a member leaves and may rejoin, or is lost and then removed by a remaining member. */
+import type { Grants } from './access/grants.ts';
 import type { SimMember } from './member.ts';
 import { isHeldElsewhere, saysGone, versionsOnlyOn } from './other-copies.ts';
 import type { Simulator } from './simulator.ts';
@@ -7,10 +8,12 @@ const LOOK_EVERY_MS = 500;
 
 export class Goings {
   readonly #sim: Simulator;
+  readonly #grants: Grants;
   readonly #left = new Set<string>();
 
-  constructor(sim: Simulator) {
+  constructor(sim: Simulator, grants: Grants) {
     this.#sim = sim;
+    this.#grants = grants;
   }
 
   /**
@@ -21,7 +24,7 @@ export class Goings {
   leave(name: string): void {
     const member = this.#sim.members.get(name);
     const isDamaged = [...this.#sim.members.values()].some(({ disk }) => disk.damaged.size > 0);
-    if (member === undefined || !member.isRunning || member.isFrozen || isDamaged) return;
+    if (member === undefined || !member.isRunning || member.isFrozen || isDamaged || !this.#grants.mayLeave(member)) return;
     member.execute({ kind: 'leave', force: false }, (outcome) => {
       if (outcome?.kind === 'departing') this.#seeOff(member);
     });
@@ -33,14 +36,14 @@ export class Goings {
    */
   comeBack(name: string): void {
     if (!this.#isKnownToAll(name) || !this.#left.delete(name)) return;
-    this.#sim.join(name);
-    this.#seeIn(name);
+    this.#grants.invite(name, 'editor', () => this.#seeIn(name));
   }
 
   /** Loses a device permanently, unless it holds the only copy of something. */
   lose(name: string): void {
     const member = this.#sim.members.get(name);
     if (member === undefined || this.#sim.members.size < 2 || !isHeldElsewhere(this.#sim, member)) return;
+    if (!this.#grants.mayLose(name)) return;
     for (const version of versionsOnlyOn(this.#sim, member)) this.#sim.lostVersions.add(version);
     this.#sim.retire(member);
     this.#takeOut(name);
@@ -71,7 +74,7 @@ export class Goings {
 
   /** Retries the removal until all members know of it, because the remover may lose its disk before gossiping it. */
   #takeOut(name: string): void {
-    const [by] = this.#sim.running().filter(({ isFrozen }) => !isFrozen);
+    const [by] = this.#sim.running().filter(({ isFrozen, access }) => !isFrozen && access === 'admin');
     by?.execute({ kind: 'remove-member', member: name }, () => undefined);
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
       if (!this.#isKnownToAll(name)) this.#takeOut(name);

@@ -10,9 +10,11 @@ import type { Effect, Event, Now, StoreFailure } from '../../p2p/kernel/events.t
 import type { NodeInit } from '../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../p2p/handoff/partition-fetcher.ts';
+import type { TeamState } from '../../p2p/membership/team-state.ts';
+import type { StoredHint } from '../../p2p/ports.ts';
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
-import type { WritesOfActor } from '../../p2p/types.ts';
+import type { Access, WritesOfActor } from '../../p2p/types.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { isBatchable } from '../../p2p/wire/message.ts';
 import type { Disk } from './disk.ts';
@@ -35,6 +37,7 @@ export interface MemberInit {
   readonly nodeInit: Omit<NodeInit, 'identity' | 'random' | 'remembered'>;
   readonly remembered: NodeInit['remembered'];
   readonly send: (to: string, frame: Uint8Array) => void;
+  readonly sent?: (to: string, message: Message) => void;
   readonly broadcast: (frame: Uint8Array) => void;
   readonly drop: (peer: string) => void;
   readonly stopped: () => void;
@@ -65,6 +68,8 @@ export class SimMember {
   readonly name: string;
   readonly disk: Disk;
   node: Node | undefined;
+  /** The member's view of its team. A stopped member keeps its last view. */
+  team: TeamState | undefined;
   /** Keys whose tombstones this member is about to delete, after all members have voted for it. */
   readonly forgetting = new Set<string>();
   /** Set if the weight has changed since the first start. */
@@ -84,6 +89,8 @@ export class SimMember {
   strayedMs = 0;
   /** True if the store was wiped, so the member must join again. */
   #isAfresh = false;
+  /** The access log when the store was last wiped. The team's credentials carry it, and outlive the store. */
+  #statements: Uint8Array | undefined;
   #isOriginal = true;
   #isRetired = false;
   #frozenSinceMs: number | undefined;
@@ -121,6 +128,16 @@ export class SimMember {
     return this.#frozenSinceMs !== undefined;
   }
 
+  /** The member's access in its own view. */
+  get access(): Access {
+    return this.team?.access.of(this.team.self) ?? 'admin';
+  }
+
+  /** The changes that the device has kept since a demotion. */
+  get kept(): readonly StoredHint[] {
+    return [...(this.disk.hints.get(this.#init.nodeInit.signer.member)?.values() ?? [])];
+  }
+
   start(): void {
     if (this.node !== undefined || this.#isRetired) return;
     const { disk, nodeInit, random, remembered, trace } = this.#init;
@@ -130,6 +147,7 @@ export class SimMember {
     const profile = {
       ...nodeInit.profile,
       ...(this.#isAfresh && { firstStatus: 'joining' as const }),
+      ...(this.#statements !== undefined && { statements: this.#statements }),
       ...(this.weight !== undefined && { weight: this.weight }),
     };
     const node = new Node({
@@ -143,6 +161,7 @@ export class SimMember {
       ],
     });
     this.node = node;
+    this.team = node.core.team;
     node.core.kernel.isWatched = true;
     this.#init.tamper.node?.(node);
     this.#watchForgetting(node);
@@ -177,6 +196,7 @@ export class SimMember {
     this.#init.trace.add(this.name, image === undefined ? 'loses its disk' : 'gets an old disk back');
     this.disk.restore(image);
     if (this.isRunning) this.#end();
+    if (image === undefined && this.team?.access.isOn === true) this.#statements = this.team.access.encode();
     this.#isAfresh ||= image === undefined;
     this.#isOriginal = false;
   }
@@ -341,6 +361,7 @@ export class SimMember {
     const { disk } = this;
     switch (effect.kind) {
       case 'send':
+        this.#init.sent?.(effect.to, effect.message);
         return this.#init.send(effect.to, encodeMessage(effect.message));
       case 'broadcast':
         return this.#init.broadcast(encodeMessage(effect.message));

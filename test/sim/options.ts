@@ -98,6 +98,8 @@ export interface Swarm extends SimOptions {
   /** Texts for members to auto-merge. */
   readonly papers: Papers | undefined;
   readonly batches: Batches | undefined;
+  /** True if the team switches access on; see `access/draws.ts`. */
+  readonly hasAccess: boolean;
 }
 
 /** Weights of operations. */

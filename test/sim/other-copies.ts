@@ -15,6 +15,7 @@ const GONE: readonly MemberStatus[] = ['left', 'removed'];
  * to drop its copy because the owner confirmed it, and would notice the disconnection too late.
  */
 export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
+  if (member.kept.length > 0) return false;
   return [...member.disk.objects].every(([keyId, { ref }]) => {
     const keeping = [...sim.members.values()].filter(
       (other) => staysOwner(sim, other, ref) || !isConnected(other, member),
@@ -43,7 +44,7 @@ export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: strin
  * ever storing it.
  */
 export function versionsOnlyOn(sim: Simulator, member: SimMember): readonly string[] {
-  const others = new Set([...sim.members.values()].filter((other) => other !== member).flatMap(versionsOn));
+  const others = new Set([...sim.members.values()].filter((other) => other !== member && !sim.isReader(other.name)).flatMap(versionsOn));
   return versionsOn(member).filter((name) => !others.has(name));
 }
 
@@ -74,10 +75,10 @@ export function isForgotten(sim: Simulator, member: SimMember, keyId: string): b
 
 /**
  * True if the member's copy of the key is also undamaged on a disk in `among`, or was removed by tombstone collection.
- * Ignores members that have left or may have to archive their store.
+ * Ignores readers, and members that have left or may have to archive their store.
  */
 function isCopied(sim: Simulator, member: SimMember, keyId: string, among: readonly SimMember[]): boolean {
-  const others = among.filter((other) => other !== member && !sim.mayFallBehind(other) && !saysGone(other, other.name));
+  const others = among.filter((other) => other !== member && !sim.isReader(other.name) && !sim.mayFallBehind(other) && !saysGone(other, other.name));
   const stored = member.disk.objects.get(keyId);
   if (member.disk.damaged.has(keyId) || stored === undefined) return true;
   const copies = others

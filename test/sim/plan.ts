@@ -3,6 +3,7 @@
  * can be shrunk (`shrink.ts`) and printed.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
+import { asInvites, drawAccess } from './access/draws.ts';
 import { drawDowngrades, drawGroups } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
@@ -25,7 +26,8 @@ export function drawPlan(swarm: Swarm): Plan {
   const joins = drawJoins(swarm);
   const steps: Step[] = [
     ...drawFaults(swarm),
-    ...joins,
+    ...asInvites(swarm, joins),
+    ...drawAccess(swarm, names),
     ...drawJoinerCrashes(swarm, joins),
     ...drawExports(swarm, names),
     ...drawHistories(swarm, names),
@@ -223,6 +225,7 @@ function optionsOf(swarm: Swarm): Plan['options'] {
     ringChanges: _changes,
     losesWriter: _loses,
     batches: _batches,
+    hasAccess: _hasAccess,
     papers,
     ...options
   } = swarm;

@@ -7,7 +7,11 @@
  *     judgement  read every key on every member: nothing is lost, revived or left in flight
  */
 import { keyRef } from '../../p2p/ring/position.ts';
+import { Forgers } from './access/forgers.ts';
+import { Grants } from './access/grants.ts';
+import { judgeAccess } from './access/judge.ts';
 import { decoded } from './decoded.ts';
+import { checkKept, findOtherAccess } from './checkers/access.ts';
 import { checkAcknowledged } from './checkers/acknowledged.ts';
 import { checkAnnounced } from './checkers/announced.ts';
 import { Bounds, checkAtRest } from './checkers/bounds.ts';
@@ -17,6 +21,7 @@ import { findDifference } from './checkers/convergence.ts';
 import { checkNotice } from './checkers/copies.ts';
 import { checkReading } from './checkers/corruption.ts';
 import { checkDeletions, Deletions } from './checkers/deletions.ts';
+import { checkNoticeUnforged, checkStoredUnforged } from './checkers/forged.ts';
 import { findForgotten } from './checkers/kept.ts';
 import { checkLooks } from './checkers/looks.ts';
 import { checkProgressUnderCut, Progress } from './checkers/progress.ts';
@@ -30,6 +35,7 @@ import { Faults } from './faults.ts';
 import { Goings } from './goings.ts';
 import type { WriteRecord } from './history.ts';
 import { History } from './history.ts';
+import type { SimMember } from './member.ts';
 import { Merging } from './merging.ts';
 import { Simulator } from './simulator.ts';
 import type { Plan, Step } from './step.ts';
@@ -76,6 +82,8 @@ export class Run {
     () => this.sim.queue.nowMs,
   );
   readonly faults: Faults;
+  readonly grants: Grants;
+  readonly forgers: Forgers;
   readonly goings: Goings;
   readonly clients: Clients;
   readonly bounds: Bounds;
@@ -93,8 +101,11 @@ export class Run {
       {
         object: (process, ref, bytes, isHint) => {
           const object = decoded(bytes);
+          checkStoredUnforged(process, ref, object);
           history.durable(process, ref, object);
-          if (!isHint) this.#deletions.durable(process, ref, object);
+          // A reader's copy may lag behind a collection, and reverts to the team's state where it kept a change.
+          if (this.sim.process(process)?.access === 'reader') this.#deletions.lost(process, undefined);
+          else if (!isHint) this.#deletions.durable(process, ref, object);
         },
         loss: (process, keyId) => {
           this.#deletions.lost(process, keyId);
@@ -107,10 +118,14 @@ export class Run {
         takenAway: (keyId, known, isElsewhere) => history.takenAway(keyId, known, isElsewhere),
         aside: (process, records) => this.#bringingBack.offered(process, records),
         notice: (process, notice) => {
+          checkNoticeUnforged(process, notice);
+          if (notice.kind === 'members') this.forgers.stirred(process);
           this.merging.noticed(process, notice);
           if (notice.kind === 'copies')
             checkNotice(history, keyRef(notice.bucket, notice.key, options.partitions), notice);
         },
+        sent: (process, to, message) => this.forgers.sent(process, to, message),
+        retiring: (member) => this.#checkKept(member),
         started: (process) => {
           this.merging.started(process);
           checkAnnounced(this.sim, process);
@@ -122,7 +137,9 @@ export class Run {
     );
     this.merging = new Merging(this.sim, history, tamper);
     this.faults = new Faults(this.sim);
-    this.goings = new Goings(this.sim);
+    this.grants = new Grants(this.sim, () => this.faults.noticeChange());
+    this.forgers = new Forgers(this.sim, history, this.grants.forgers);
+    this.goings = new Goings(this.sim, this.grants);
     this.progress = new Progress(this.sim, this.faults);
     this.clients = new Clients(this.sim, history, this.progress);
     this.bounds = new Bounds(this.sim);
@@ -144,15 +161,18 @@ export class Run {
   /** Heals all faults and runs the progress, liveness and judgement phases. */
   judge(): void {
     const { sim, history, faults, clients } = this;
-    clients.isStopped = true;
+    clients.isStopped = this.grants.isStopped = true;
     faults.heal();
     if (sim.options.lastingCut !== undefined) checkProgressUnderCut(sim, clients, sim.options.lastingCut);
     const healedMs = sim.queue.nowMs;
     sim.run(ENDING_MS);
     // Each batch has a deadline (`member.ts`), which bounds this wait.
     while (clients.hasBatches) sim.run(ENDING_MS);
-    this.#agree(healedMs, '');
+    this.forgers.isStopped = true;
+    this.agree(healedMs, '');
     this.convergedMs = sim.queue.nowMs - healedMs;
+    if (sim.hasAccess) judgeAccess(this);
+    for (const member of sim.members.values()) this.#checkKept(member);
     this.#merge();
     const all = withoutRepeats(this.#readAll());
     this.#remember(all);
@@ -164,7 +184,7 @@ export class Run {
     }
     // Wait for convergence again: the reads trigger read repair, which may restore a tombstone that was being
     // collected.
-    this.#agree(sim.queue.nowMs, 'reads made a difference: ');
+    this.agree(sim.queue.nowMs, 'reads made a difference: ');
     checkAtRest(sim);
   }
 
@@ -181,24 +201,34 @@ export class Run {
       this.sim.run(LOOK_EVERY_MS);
     }
     this.merging.stop();
-    if (this.sim.queue.nowMs > sinceMs) this.#agree(sinceMs, 'merges made a difference: ');
+    if (this.sim.queue.nowMs > sinceMs) this.agree(sinceMs, 'merges made a difference: ');
   }
 
   /** Waits for earlier versions, which may arrive after their keys. */
   #remember(all: readonly Shown[]): void {
+    if (this.faults.hadLosses || this.grants.forced.size > 0) return;
+    this.waitUntil('I5', () =>
+      all.map((shown) => findForgotten(this.sim, this.history, shown)).find((lost) => lost !== undefined),
+    );
+  }
+
+  /** Runs until `find` has no complaint, for as long as the team may take to converge. */
+  waitUntil(invariant: string, find: () => string | undefined): void {
     const sinceMs = this.sim.queue.nowMs;
-    const find = (): string | undefined =>
-      this.faults.hadLosses
-        ? undefined
-        : all.map((shown) => findForgotten(this.sim, this.history, shown)).find((lost) => lost !== undefined);
-    for (let lost = find(); lost !== undefined; lost = find()) {
-      const complaint = lost;
-      demand(this.sim.queue.nowMs - sinceMs < CONVERGED_WITHIN_MS, 'I5', () => complaint);
+    for (let found = find(); found !== undefined; found = find()) {
+      const complaint = found;
+      demand(this.sim.queue.nowMs - sinceMs < CONVERGED_WITHIN_MS, invariant, () => complaint);
       this.sim.run(LOOK_EVERY_MS);
     }
   }
 
-  #agree(sinceMs: number, how: string): void {
+  #checkKept(member: SimMember): void {
+    checkKept(this.sim, this.history, member, this.grants.forced.has(member.name));
+  }
+
+  /** Waits until the team has converged. `how` begins the complaint. */
+  agree(sinceMs: number, how: string): void {
+    if (this.sim.hasAccess) this.waitUntil('A3', () => findOtherAccess(this.sim));
     for (;;) {
       const difference =
         findDifference(this.sim, this.history) ?? findUnconfirmed(this.sim) ?? this.#bringingBack.findLeft;
@@ -219,6 +249,8 @@ export class Run {
         return this.clients.perform(step);
       case 'fault':
         return this.faults.begin(step);
+      case 'access':
+        return this.grants.perform(step);
       case 'churn':
         this.faults.noticeChange();
         return churn(this, step);

@@ -18,6 +18,7 @@ import { Placement } from '../../p2p/ring/placement.ts';
 import type { ExportOutcome, Notice } from '../../p2p/kernel/commands.ts';
 import { storedBackups } from '../../p2p/replica/stored-backup.ts';
 import type { Dot, KeyRef, MemberRecord, OwnStatus, Team, WritesOfActor } from '../../p2p/types.ts';
+import type { Message } from '../../p2p/wire/message.ts';
 import { decoded } from './decoded.ts';
 import { Disk } from './disk.ts';
 import { asReleased, releasedTamper } from './first-release.ts';
@@ -61,6 +62,9 @@ export interface Watch {
   /** Called when a store is archived, with the records offered to the user for restoring. */
   readonly aside: (process: string, records: readonly Offered[]) => void;
   readonly notice: (process: string, notice: Notice) => void;
+  readonly sent: (process: string, to: string, message: Message) => void;
+  /** Called before a member and its disk are removed from the simulation. */
+  readonly retiring: (member: SimMember) => void;
   readonly started: (process: string) => void;
   readonly stepped: (process: string, effects: number) => void;
 }
@@ -73,6 +77,8 @@ export const UNWATCHED: Watch = {
   takenAway: () => undefined,
   aside: () => undefined,
   notice: () => undefined,
+  sent: () => undefined,
+  retiring: () => undefined,
   started: () => undefined,
   stepped: () => undefined,
 };
@@ -95,6 +101,8 @@ export class Simulator {
   readonly lostVersions = new Set<string>();
   /** Names of retired members. */
   readonly gone = new Set<string>();
+  /** Names of members that were ever to become readers. */
+  readonly readers = new Set<string>();
   /** True once a member has joined, left or changed weight. */
   hasRingChanged = false;
   readonly #founders: readonly MemberRecord[];
@@ -149,10 +157,25 @@ export class Simulator {
     this.queue.runUntil(this.queue.nowMs + ms);
   }
 
-  join(name: string): void {
+  /** True if any member has switched access on or has heard of that. */
+  get hasAccess(): boolean {
+    return [...this.members.values(), ...this.clones.values()].some(({ team }) => team?.access.isOn === true);
+  }
+
+  /** True if any member knows this one as a reader. */
+  isReader(name: string): boolean {
+    return (
+      this.readers.has(name) &&
+      [...this.members.values(), ...this.clones.values()].some(({ team }) => team?.access.of(name) === 'reader')
+    );
+  }
+
+  /** @param inviter The administrator that has admitted the member, if access is on. */
+  join(name: string, inviter?: SimMember): void {
     if (this.members.has(name)) return;
     // An invitation lists the current members, and gives a returning device its own last record.
-    const introduced = this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all();
+    const introduced =
+ inviter?.team?.roster.all() ?? (this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all());
     if (introduced === undefined) return;
     // A returning member gets a new disk.
     const member = this.#make(
@@ -160,6 +183,7 @@ export class Simulator {
       'joining',
       this.gone.delete(name) ? `${name}.${Math.floor(this.queue.nowMs)}.` : name,
       introduced,
+      inviter,
     );
     this.members.set(name, member);
     member.start();
@@ -167,6 +191,7 @@ export class Simulator {
 
   /** Removes a member and its disk from the simulation. */
   retire(member: SimMember): void {
+    this.#watch.retiring(member);
     this.gone.add(member.name);
     member.retire();
     this.members.delete(member.name);
@@ -295,6 +320,7 @@ export class Simulator {
     firstStatus: OwnStatus,
     diskName = process,
     introduced: readonly MemberRecord[] = this.#founders,
+    inviter?: SimMember,
   ): SimMember {
     const { options } = this;
     const name = identityOf(process);
@@ -303,7 +329,7 @@ export class Simulator {
     disk.onObject = (ref, bytes, isHint) => this.#watch.object(process, ref, bytes, isHint);
     disk.onLoss = (keyId) => this.#watch.loss(process, keyId);
     disk.onDrop = (keyId, bytes) => this.#dropped(process, keyId, decoded(bytes));
-    const { machine, admission } = this.#record(name);
+    const { machine, admission } = this.#record(name, inviter?.name);
     const isReleased = options.released.includes(name);
     this.network.add(process);
     return new SimMember({
@@ -336,10 +362,12 @@ export class Simulator {
           admission,
           firstStatus,
           introduced,
+          ...(inviter?.team !== undefined && { statements: inviter.team.access.encode() }),
         },
       },
       remembered: [...this.#settings(isReleased), ...(firstStatus === 'up' ? [this.#wholeLedger()] : [])],
       send: (to, frame) => this.network.send(process, to, frame),
+      sent: (to, message) => this.#watch.sent(process, to, message),
       broadcast: (frame) => this.network.broadcast(process, frame),
       drop: (peer) => this.network.drop(process, peer),
       stopped: () => this.network.stopped(process),
@@ -384,8 +412,8 @@ export class Simulator {
     };
   }
 
-  #record(name: string): MemberRecord {
-    const admission = admitMember(this.team, fakeSigner(this.team.founder), name, 0);
+  #record(name: string, by = this.team.founder): MemberRecord {
+    const admission = admitMember(this.team, fakeSigner(by), name, 0);
     const machine = this.machines.get(name) ?? name;
     const { zones, weights } = this.options;
     return signRecord(

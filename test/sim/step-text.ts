@@ -7,15 +7,16 @@
  *     at 1.5 get ben notes/k1 batch=g1
  *     at 2 partition ada ben / cleo for=3.5
  *     at 4 join fay
+ *     at 5 grant ben reader by=ada force
  *
  * Printing and parsing are inverses, so a failing run can be saved to a file and replayed.
  */
-import type { BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
+import type { Access, BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
 import type { SimBucket, SimOptions } from './options.ts';
 import { QUIET } from './options.ts';
-import type { ChurnKind, Operation, Plan, Step, Verb } from './step.ts';
+import type { AccessStep, ChurnKind, Operation, Plan, Step, Verb } from './step.ts';
 import { FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
-import { CHURN_KINDS, GROUP_KINDS } from './step.ts';
+import { ACCESS_KINDS, CHURN_KINDS, GROUP_KINDS } from './step.ts';
 
 /** A line split into plain words and `name=value` pairs. */
 export interface Words {
@@ -93,6 +94,8 @@ export function stepText(step: Step): string {
   switch (step.type) {
     case 'churn':
       return join(step.kind, step.member, option('amount', step.amount));
+    case 'access':
+      return join(step.kind, step.member, step.access ?? '', option('by', step.by), step.force ? 'force' : '');
     case 'fault':
       return join(
         step.kind,
@@ -110,6 +113,17 @@ export function parseStep(atMs: number, { plain, named }: Words): Step | undefin
   const [kind = '', ...who] = plain;
   if (CHURN_KINDS.includes(kind as ChurnKind))
     return { type: 'churn', atMs, kind: kind as ChurnKind, member: who[0] ?? '', amount: numberOf(named, 'amount') };
+  if (ACCESS_KINDS.includes(kind as AccessStep['kind'])) {
+    return {
+      type: 'access',
+      atMs,
+      kind: kind as AccessStep['kind'],
+      member: who[0] ?? '',
+      by: named.get('by'),
+      access: who[1] as Access | undefined,
+      force: who.includes('force'),
+    };
+  }
   if (FAULT_KINDS.includes(kind as FaultKind)) {
     const [forSeconds, amount] = [numberOf(named, 'for'), numberOf(named, 'amount')];
     return {

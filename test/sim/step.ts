@@ -1,5 +1,5 @@
-/** The timed steps of a run: client operations, faults and ring changes. */
-import type { BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
+/** The timed steps of a run: client operations, faults, ring changes and changes of access. */
+import type { Access, BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../p2p/types.ts';
 import type { FaultKind } from './fault-kinds.ts';
 import type { SimOptions } from './options.ts';
 
@@ -85,7 +85,21 @@ export interface ChurnStep {
   readonly amount: number | undefined;
 }
 
-export type Step = FaultStep | Operation | ChurnStep;
+/** See `access/grants.ts`. After `forge`, the member attacks every peer that knows it as a reader. */
+export const ACCESS_KINDS = ['enable', 'grant', 'invite', 'forge'] as const;
+
+export interface AccessStep {
+  readonly type: 'access';
+  readonly atMs: number;
+  readonly kind: (typeof ACCESS_KINDS)[number];
+  readonly member: string;
+  /** The member that is asked first for a grant. If it is no administrator, the next administrator is asked. */
+  readonly by: string | undefined;
+  readonly access: Access | undefined;
+  readonly force: boolean;
+}
+
+export type Step = FaultStep | Operation | ChurnStep | AccessStep;
 
 /** The steps of a run, in order of time. */
 export interface Plan {

@@ -3,6 +3,7 @@
  * operations, because a feature that is always on can mask the bugs that others would expose.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
+import { withAccess } from './access/draws.ts';
 import { drawBatches } from './batch-draws.ts';
 import { asFolder, drawFolder, drawLoss } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -63,6 +64,8 @@ export interface DrawMore {
   readonly folders?: boolean;
   /** Adds batches. `true`: all runs; `false`: none; default: most. */
   readonly batches?: boolean;
+  /** Switches access on, and adds grants and a forging reader. Off by default. */
+  readonly access?: boolean;
 }
 
 export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
@@ -76,7 +79,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const faults = { ...drawRates(seed, more.without), ...more.faults };
   const hasFolder = drawFolder(seed, more.folders);
   const maybe = (chance: number, most: number): number => (network.chance(chance) ? network.unit() * most : 0);
-  return {
+  const swarm: Swarm = {
     seed,
     members,
     joiners: drawJoiners(new SeededRandom(seed, 'joiners'), members, more.joins !== false),
@@ -114,6 +117,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     isCrowded: false,
     crashesJoiners: more.joinerCrashes !== false,
     losesWriter: false,
+    hasAccess: false,
     ...drawDevices(seed, {
       mayChange: lastingCut === undefined && faults.clone === undefined,
       isOn: papers === undefined ? more.devices : false,
@@ -121,6 +125,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
   };
+  return more.access === true ? withAccess(swarm) : swarm;
 }
 
 function drawRates(seed: number, without: readonly FaultKind[] = []): Swarm['faults'] {

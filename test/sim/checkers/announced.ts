@@ -12,6 +12,8 @@ export function checkAnnounced(sim: Simulator, process: string): void {
   const member = sim.members.get(process);
   // A lost, cloned or restored disk may legitimately be behind its peers.
   if (member === undefined || !member.isOriginal || sim.hadClones) return;
+  // A promoted reader joins the ring again.
+  if (sim.readers.has(process)) return;
   const hasToldOf = sim
     .running()
     .find(

@@ -30,7 +30,8 @@ export function findDifference(sim: Simulator, history: History): string | undef
   }
   for (const { name, disk } of sim.members.values()) {
     for (const [target, hints] of disk.hints)
-      if (hints.size > 0) return `${name} still has ${hints.size} hints for ${target}`;
+      // Hints for the device itself are the changes that it keeps after a demotion.
+      if (hints.size > 0 && target !== name) return `${name} still has ${hints.size} hints for ${target}`;
     if (disk.damaged.size > 0) return `${name} still has ${disk.damaged.size} damaged records`;
   }
   return undefined;
@@ -44,7 +45,8 @@ function copyOf({ disk }: SimMember, keyId: string): Uint8Array | undefined {
 function findUnknown(sim: Simulator, keyId: string, primary: Uint8Array | undefined): string | undefined {
   const known = primary === undefined ? EMPTY_OBJECT : decoded(primary);
   for (const member of sim.members.values()) {
-    const bytes = copyOf(member, keyId);
+    // `access.ts` checks the copies of readers.
+    const bytes = member.access === 'reader' ? undefined : copyOf(member, keyId);
     if (bytes === undefined || (primary !== undefined && bytesEqual(bytes, primary))) continue;
     const held = decoded(bytes);
     if (held.siblings.some(({ dot }) => !covers(known.context, dot))) return member.name;
@@ -65,7 +67,8 @@ function findDoubt(sim: Simulator): string | undefined {
       const liveness = other === name ? 'alive' : core?.team.detector.liveness(other, core.kernel.now.nowMs);
       if (liveness !== 'alive') return `${name} takes ${other} for ${liveness}`;
       const status = core?.team.roster.get(other)?.status;
-      if (status !== 'up') return `${other} is ${status} to ${name}`;
+      // A reader stays `joining`, so that it fetches its partitions after a promotion.
+      if (status !== (core?.team.access.isReader(other) === true ? 'joining' : 'up')) return `${other} is ${status} to ${name}`;
     }
   }
   return undefined;

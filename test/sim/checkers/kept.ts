@@ -19,7 +19,9 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
   if (!history.knowsAll || sim.hadClones || sim.options.released.length > 0) return undefined;
   for (const ref of history.keys.values()) {
     const earlier = earlierOf(history, shown, ref).filter(
-      ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),
+      ({ dots }) =>
+        // Nobody takes a demoted device's own earlier versions from it.
+        ![...dots.values()].every(({ dot, writtenBy }) => sim.lostVersions.has(versionName(ref.id, dot)) || sim.readers.has(writtenBy)),
     );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
     // Skip the key if a clock jumped far enough for its versions to expire.

@@ -1,4 +1,4 @@
-/** Command-line options that add faults: `--fault wipe=4000 --fault clone=8000 --no-joins --devices --folders`. */
+/** Command-line options that add faults: `--fault wipe=4000 --fault clone=8000 --no-joins --devices --folders --access`. */
 import { FAULT_KINDS, type FaultKind } from '../fault-kinds.ts';
 import type { DrawMore } from '../swarm.ts';
 
@@ -9,6 +9,7 @@ export const MORE_OPTIONS = {
   'no-batches': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
+  access: { type: 'boolean', default: false },
 } as const;
 
 export interface MoreValues {
@@ -18,6 +19,7 @@ export interface MoreValues {
   readonly 'no-batches': boolean;
   readonly devices: boolean;
   readonly folders: boolean;
+  readonly access: boolean;
 }
 
 /** @throws Error for an unknown fault kind. */
@@ -36,5 +38,6 @@ export function moreOf(values: MoreValues): DrawMore {
     ...(values['no-batches'] && { batches: false }),
     ...(values.devices && { devices: true }),
     ...(values.folders && { folders: true }),
+    ...(values.access && { access: true }),
   };
 }
