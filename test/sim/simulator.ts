@@ -14,6 +14,7 @@ import { foundTeam } from '../../p2p/membership/team.ts';
 import { EPOCH_ROW } from '../../p2p/fencing/collection-epoch.ts';
 import { BUCKET_ROW } from '../../p2p/membership/local-member.ts';
 import { OWNERSHIP_ROW } from '../../p2p/handoff/partition-fetcher.ts';
+import type { PeerEvent } from '../../p2p/ports.ts';
 import { Placement } from '../../p2p/ring/placement.ts';
 import type { ExportOutcome, Notice } from '../../p2p/kernel/commands.ts';
 import { storedBackups } from '../../p2p/replica/stored-backup.ts';
@@ -37,6 +38,8 @@ import { Trace } from './trace.ts';
 /** Simulated disks hold few keys, so they are scrubbed every few seconds. */
 const SCRUB = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
 const REAP_EVERY_MS = 500;
+/** Time for a refused peer to receive the reason. */
+const REFUSED_AFTER_MS = 500;
 const START_OF_TIME_MS = Date.UTC(2026, 0, 1);
 
 interface MetaRow {
@@ -125,7 +128,7 @@ export class Simulator {
     this.network = new Network(this.queue, this.random.fork('network'), options, {
       isReachable: (process) => this.#isReachable(process),
       introduce: (to, from) => this.#introduce(to, from),
-      peer: (process, event) => this.process(process)?.feed({ kind: 'peer', event }),
+      peer: (process, event) => this.#peer(process, event),
       frame: (to, from, frame) => this.process(to)?.receive(from, frame),
     });
     const names = NAMES.slice(0, options.members);
@@ -304,6 +307,14 @@ export class Simulator {
   #isReachable(process: string): boolean {
     const member = this.process(process);
     return member !== undefined && member.isRunning && !member.isFrozen;
+  }
+
+  /** With access on, a stranger can become a peer later. As the transport does, close its connection so that it redials. */
+  #peer(process: string, event: PeerEvent): void {
+    const member = this.process(process);
+    member?.feed({ kind: 'peer', event });
+    if (event.kind === 'connected' && this.hasAccess && member?.team?.isPeer(event.member) === false)
+      this.queue.after(REFUSED_AFTER_MS, () => this.network.drop(process, event.member));
   }
 
   /** On a new connection, a member first presents its identity and admission. */

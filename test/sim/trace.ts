@@ -96,6 +96,8 @@ function commandText(command: Command | BatchCommand): string {
   if (command.kind === 'batch') return `batch [${command.commands.map(commandText).join('; ')}]`;
   if (command.kind === 'put')
     return `put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
+  if (command.kind === 'grant' || command.kind === 'admit')
+    return `${command.kind} ${command.member} ${command.access}${'force' in command ? ' force' : ''}`;
   return `${command.kind} ${'key' in command ? `${command.bucket}/${command.key}` : ''}`;
 }
 
