@@ -29,6 +29,7 @@ import { KeptWrites } from '../readers/kept-writes.ts';
 import { isTakenFromReader } from '../readers/reader-filter.ts';
 import { ReaderRole } from '../readers/reader-role.ts';
 import { ReaderSync } from '../readers/reader-sync.ts';
+import { SurplusKeys } from '../readers/surplus-keys.ts';
 import { GetCoordinator } from '../reads/get-coordinator.ts';
 import { HistoryReader } from '../reads/history-reader.ts';
 import { AntiEntropy } from '../repair/anti-entropy.ts';
@@ -252,12 +253,14 @@ export class Node {
       departures: this.members.departures,
       contact: greet,
     });
+    const isSettled = (member: string): boolean => this.#gossip.liveness.isSettled(member);
+    const surplus = new SurplusKeys(kernel, team, isSettled);
     this.#reader = new ReaderRole(kernel, team, fencing, {
       members: this.members,
-      sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer: this.#replicaServer, kept }),
+      sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer: this.#replicaServer, kept, surplus }),
       kept,
       replica,
-      isSettled: (member) => this.#gossip.liveness.isSettled(member),
+      isSettled,
       promoted: () => {
         this.partitionFetcher.lost();
         this.#takePart();

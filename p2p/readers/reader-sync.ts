@@ -2,7 +2,7 @@
  * Compares a reader's copy with one owner's, over the partitions that the owner has complete. Every pass fetches what
  * the reader lacks. Passes differ in what they do with a key of which the reader has more than the owner:
  *
- *     follow      nothing: the owner is behind
+ *     follow      nothing while the owner may be behind (`surplus-keys.ts`), and then as in an alignment
  *     hand over   send it the writes of other members, and keep this device's own
  *     align       keep what has to be kept, then replace the key with the owner's
  */
@@ -25,6 +25,7 @@ import type { Scope } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { KeptWrites } from './kept-writes.ts';
+import type { SurplusKeys } from './surplus-keys.ts';
 
 /** Which of the writes that the team lacks are kept. */
 export type Keeps = 'none' | 'own' | 'all';
@@ -48,6 +49,7 @@ export interface ReaderSyncParts {
   readonly replica: Replica;
   readonly replicaServer: ReplicaServer;
   readonly kept: KeptWrites;
+  readonly surplus: SurplusKeys;
 }
 
 type Done = (isDone: boolean) => void;
@@ -113,8 +115,11 @@ export class ReaderSync {
       const onKey = ({ partition }: Pick<Difference, 'partition'>, isDone: boolean): void => {
         if (!isDone) failed.add(partition);
       };
-      const held = pass.kind === 'follow' ? [] : found.flatMap(({ ours }) => ours ?? []);
-      const takes = found.filter(({ isTheirs, ours }) => isTheirs && (pass.kind === 'follow' || ours === undefined));
+      const isCompared = (key: Difference): boolean =>
+        pass.kind === 'follow' ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key) : key.ours !== undefined;
+      const compared = new Set(found.filter(isCompared));
+      const held = [...compared].flatMap(({ ours }) => ours ?? []);
+      const takes = found.filter((key) => key.isTheirs && !compared.has(key));
       const reconcile = (ref: KeyRef, next: () => void): void =>
         this.#reconcile(pass, ref, (isDone) => {
           onKey(ref, isDone);
