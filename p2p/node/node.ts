@@ -257,7 +257,14 @@ export class Node {
     const surplus = new SurplusKeys(kernel, team, isSettled);
     this.#reader = new ReaderRole(kernel, team, fencing, {
       members: this.members,
-      sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer: this.#replicaServer, kept, surplus }),
+      sync: new ReaderSync(kernel, team, fencing, {
+        walk,
+        repair,
+        replica,
+        replicaServer: this.#replicaServer,
+        kept,
+        surplus,
+      }),
       kept,
       replica,
       isSettled,

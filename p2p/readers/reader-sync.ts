@@ -116,7 +116,9 @@ export class ReaderSync {
         if (!isDone) failed.add(partition);
       };
       const isCompared = (key: Difference): boolean =>
-        pass.kind === 'follow' ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key) : key.ours !== undefined;
+        pass.kind === 'follow'
+          ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key)
+          : key.ours !== undefined;
       const compared = new Set(found.filter(isCompared));
       const held = [...compared].flatMap(({ ours }) => ours ?? []);
       const takes = found.filter((key) => key.isTheirs && !compared.has(key));

@@ -39,7 +39,9 @@ export class BringingBack {
     } = record;
     this.#sim.queue.after(AGAIN_MS, () => {
       // A reader hands the records to somebody who may write.
-      const member = [this.#sim.members.get(name), ...this.#sim.running()].find((one) => one !== undefined && one.access !== 'reader');
+      const member = [this.#sim.members.get(name), ...this.#sim.running()].find(
+        (one) => one !== undefined && one.access !== 'reader',
+      );
       if (member?.isRunning !== true || member.isFrozen) return this.#bring(name, record);
       return member.execute({ kind: 'import', bucket, key, context, siblings, dryRun: false }, (outcome) => {
         if (outcome?.kind === 'imported') this.#left -= 1;

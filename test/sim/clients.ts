@@ -345,7 +345,8 @@ export class Clients {
     const judgePartial = watchPartial(this.#sim, member, command.kind === 'list' ? command.bucket : undefined);
     return (outcome) => {
       // A promoted reader writes only once it has met an editor or an administrator.
-      const mayRefuse = this.#sim.hadClones || this.#sim.readers.has(member.name) || member.node?.core.fencing.epoch.isSure === false;
+      const mayRefuse =
+        this.#sim.hadClones || this.#sim.readers.has(member.name) || member.node?.core.fencing.epoch.isSure === false;
       demand(
         outcome?.kind !== 'quarantined' || mayRefuse,
         'replies',
@@ -392,7 +393,9 @@ export class Clients {
  * did not yet know whether its store is stale, or lacks the access.
  */
 function isRefused(outcome: Outcome | undefined): boolean {
-  return outcome === undefined || ['unreachable', 'overloaded', 'no-team', 'quarantined', 'forbidden'].includes(outcome.kind);
+  return (
+    outcome === undefined || ['unreachable', 'overloaded', 'no-team', 'quarantined', 'forbidden'].includes(outcome.kind)
+  );
 }
 
 function lookOf({ verb, bucket, key, settings }: Operation): Command {

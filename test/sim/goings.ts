@@ -24,7 +24,8 @@ export class Goings {
   leave(name: string): void {
     const member = this.#sim.members.get(name);
     const isDamaged = [...this.#sim.members.values()].some(({ disk }) => disk.damaged.size > 0);
-    if (member === undefined || !member.isRunning || member.isFrozen || isDamaged || !this.#grants.mayLeave(member)) return;
+    if (member === undefined || !member.isRunning || member.isFrozen || isDamaged || !this.#grants.mayLeave(member))
+      return;
     member.execute({ kind: 'leave', force: false }, (outcome) => {
       if (outcome?.kind === 'departing') this.#seeOff(member);
     });

@@ -44,7 +44,9 @@ export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: strin
  * ever storing it.
  */
 export function versionsOnlyOn(sim: Simulator, member: SimMember): readonly string[] {
-  const others = new Set([...sim.members.values()].filter((other) => other !== member && !sim.isReader(other.name)).flatMap(versionsOn));
+  const others = new Set(
+    [...sim.members.values()].filter((other) => other !== member && !sim.isReader(other.name)).flatMap(versionsOn),
+  );
   return versionsOn(member).filter((name) => !others.has(name));
 }
 
@@ -78,7 +80,10 @@ export function isForgotten(sim: Simulator, member: SimMember, keyId: string): b
  * Ignores readers, and members that have left or may have to archive their store.
  */
 function isCopied(sim: Simulator, member: SimMember, keyId: string, among: readonly SimMember[]): boolean {
-  const others = among.filter((other) => other !== member && !sim.isReader(other.name) && !sim.mayFallBehind(other) && !saysGone(other, other.name));
+  const others = among.filter(
+    (other) =>
+      other !== member && !sim.isReader(other.name) && !sim.mayFallBehind(other) && !saysGone(other, other.name),
+  );
   const stored = member.disk.objects.get(keyId);
   if (member.disk.damaged.has(keyId) || stored === undefined) return true;
   const copies = others

@@ -276,4 +276,5 @@ export const REGRESSIONS: readonly Regression[] = [
     seed: 1728,
     found: 'no fault of the engine: the simulator allowed one timeout for the read and the write of an import',
   },
+  { seed: 3, more: { access: true }, found: "AX-112: a reader's copy kept a write that no owner ever got" },
 ];

@@ -24,7 +24,7 @@ test(`seeds 1 to ${SEEDS} keep every invariant`, async () => {
 });
 
 for (const { seed, more, found } of REGRESSIONS) {
-  test(`seed ${seed} keeps every invariant`, () => {
+  test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
     const { violation, tail } = runSeed(seed, more, {}, 'kept');
     assert.equal(violation, undefined, `${violation?.message}\nIt once found this: ${found}\n${tail}`);
   });

@@ -178,7 +178,8 @@ export class Simulator {
     if (this.members.has(name)) return;
     // An invitation lists the current members, and gives a returning device its own last record.
     const introduced =
- inviter?.team?.roster.all() ?? (this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all());
+      inviter?.team?.roster.all() ??
+      (this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all());
     if (introduced === undefined) return;
     // A returning member gets a new disk.
     const member = this.#make(

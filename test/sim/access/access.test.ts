@@ -174,7 +174,10 @@ test('AX-105 a write made before hearing of a demotion stays on its device, and 
   assert.ok(row !== undefined && backup !== undefined);
   const { context, siblings } = backup;
   history.imported(row.ref, siblings);
-  assert.equal(team.ask('ben', { kind: 'import', bucket: 'notes', key: 'cart', context, siblings, dryRun: false }), 'imported');
+  assert.equal(
+    team.ask('ben', { kind: 'import', bucket: 'notes', key: 'cart', context, siblings, dryRun: false }),
+    'imported',
+  );
   team.heal();
   assert.deepEqual([team.read('ada', 'cart'), team.kept('cleo')], ['eggs', '']);
   team.run.judge();
@@ -186,7 +189,9 @@ function demoteOnlyOwner(grant: string): { readonly team: Team; readonly keys: r
   const all = Array.from({ length: 20 }, (_, index) => `k${index}`);
   team.play('enable ada', ...all.map((key) => `put ada ${key} ${key}`), 'stop cleo', grant);
   const { sim } = team.run;
-  const keys = all.filter((key) => sim.member('cleo').disk.objects.has(keyRef('notes', key, sim.options.partitions).id));
+  const keys = all.filter((key) =>
+    sim.member('cleo').disk.objects.has(keyRef('notes', key, sim.options.partitions).id),
+  );
   assert.ok(keys.length > 0);
   team.heal();
   return { team, keys };
@@ -194,7 +199,10 @@ function demoteOnlyOwner(grant: string): { readonly team: Team; readonly keys: r
 
 test('AX-106 a demoted device hands over the writes of others that only it has', () => {
   const { team, keys } = demoteOnlyOwner('grant cleo reader');
-  assert.deepEqual(keys.map((key) => team.read('ben', key)), keys);
+  assert.deepEqual(
+    keys.map((key) => team.read('ben', key)),
+    keys,
+  );
   assert.equal(team.kept('cleo'), '');
   team.run.judge();
 });

@@ -134,9 +134,7 @@ const FORGERIES: Forgeries = {
   'gossip-beat-reply': beatsOf,
   'gossip-ranges': () => [{ ranges: new Uint8Array(FACT_RANGES * HASH_BYTES).fill(0xf0) }],
   'gossip-briefs': () => [{ ranges: [], facts: [{ name: `b${FORGED}`, hash: HASH }] }],
-  'gossip-delta': (a) => [
-    { root: a.victim.facts.root(), records: recordsOf(a), buckets: settingsOf(a), wanted: [] },
-  ],
+  'gossip-delta': (a) => [{ root: a.victim.facts.root(), records: recordsOf(a), buckets: settingsOf(a), wanted: [] }],
   'gossip-access': (a) => (a.isSettled ? forgedLogs(a.victim, a.forger) : []).map((statements) => ({ statements })),
   'tree-roots': ({ id, ref }) => [{ id, scope: SCOPE, partitions: [ref.partition] }],
   'tree-roots-reply': ({ id }) => [{ id, roots: HASH, owing: [], isFetching: false }],

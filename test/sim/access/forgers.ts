@@ -122,7 +122,9 @@ export class Forgers {
       .map(decoded)
       .reduce(merge, EMPTY_OBJECT);
     const { readEpoch } = core.fencing.epoch;
-    const isSettled = [...members.values()].every(({ team, access }) => access !== 'admin' || team?.access.isReader(forger));
+    const isSettled = [...members.values()].every(
+      ({ team, access }) => access !== 'admin' || team?.access.isReader(forger),
+    );
     return { forger, victim: core.team, readEpoch, ref, stored, id: OWN_ID, wallMs: victim.now().wallMs, isSettled };
   }
 }

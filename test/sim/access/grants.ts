@@ -63,7 +63,8 @@ export class Grants {
   /** True if an administrator would remain to remove this device. */
   mayLose(name: string): boolean {
     const others = [...this.#sim.members.values()].filter((member) => member.name !== name);
-    const stays = (member: SimMember): boolean => isAdmin(member) && member.team?.roster.get(member.name)?.status === 'up';
+    const stays = (member: SimMember): boolean =>
+      isAdmin(member) && member.team?.roster.get(member.name)?.status === 'up';
     return this.#isAgreed() && (!this.#sim.hasAccess || others.some(stays));
   }
 

@@ -26,7 +26,8 @@ export function judgeAccess(run: Run): void {
   checkOffline(sim, history);
   settle('reading offline made a difference: ');
   // A clock that jumped delays collection by design.
-  const isCollecting = sim.options.reapDayMs < QUIET.reapDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
+  const isCollecting =
+    sim.options.reapDayMs < QUIET.reapDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
   if (isCollecting) collectWithoutReaders(run, settle);
 }
 
@@ -52,7 +53,15 @@ function collectWithoutReaders(run: Run, settle: (how: string) => void): void {
   run.waitUntil('A5', () => (sim.forgotten.has(id) ? undefined : 'a tombstone is not collected while readers are off'));
   const promoted = readers.find(({ name }) => !grants.forgers.has(name));
   if (promoted !== undefined)
-    grants.perform({ type: 'access', atMs: 0, kind: 'grant', member: promoted.name, by: admin, access: 'editor', force: false });
+    grants.perform({
+      type: 'access',
+      atMs: 0,
+      kind: 'grant',
+      member: promoted.name,
+      by: admin,
+      access: 'editor',
+      force: false,
+    });
   sim.run(SPREAD_MS);
   for (const reader of readers) reader.start();
   settle('a promotion made a difference: ');

@@ -68,7 +68,8 @@ function findDoubt(sim: Simulator): string | undefined {
       if (liveness !== 'alive') return `${name} takes ${other} for ${liveness}`;
       const status = core?.team.roster.get(other)?.status;
       // A reader stays `joining`, so that it fetches its partitions after a promotion.
-      if (status !== (core?.team.access.isReader(other) === true ? 'joining' : 'up')) return `${other} is ${status} to ${name}`;
+      if (status !== (core?.team.access.isReader(other) === true ? 'joining' : 'up'))
+        return `${other} is ${status} to ${name}`;
     }
   }
   return undefined;

@@ -21,7 +21,9 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
     const earlier = earlierOf(history, shown, ref).filter(
       ({ dots }) =>
         // Nobody takes a demoted device's own earlier versions from it.
-        ![...dots.values()].every(({ dot, writtenBy }) => sim.lostVersions.has(versionName(ref.id, dot)) || sim.readers.has(writtenBy)),
+        ![...dots.values()].every(
+          ({ dot, writtenBy }) => sim.lostVersions.has(versionName(ref.id, dot)) || sim.readers.has(writtenBy),
+        ),
     );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
     // Skip the key if a clock jumped far enough for its versions to expire.
