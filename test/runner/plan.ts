@@ -223,7 +223,10 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     reason: 'without crossing saves and typing in tables',
     only: ['LV-1 ', 'LV-2 ', 'TS-150 ', 'LV-40 '],
   },
-  'test/e2e/tidying.test.ts': { reason: 'only moving, duplicating and deleting several notes', only: ['WN-240 ', 'WN-245 '] },
+  'test/e2e/tidying.test.ts': {
+    reason: 'only moving, duplicating and deleting several notes',
+    only: ['WN-240 ', 'WN-245 '],
+  },
   'test/e2e/following.test.ts': { reason: 'only a rename and an edit made apart', only: ['MV-30 '] },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 10 random seeds', env: { SIM_SEEDS: '10' } },
