@@ -15,6 +15,8 @@ import type { KeyRef, MemberId } from '../types.ts';
 
 const PAGE = { limit: 32, bytesMax: 4 * 1024 * 1024 };
 
+type InTeam = (ref: KeyRef, siblings: readonly StoredSibling[], done: (isInTeam: boolean) => void) => void;
+
 /** The smallest object with these siblings. It replaces only what their writers had seen. */
 export function objectOf(siblings: readonly StoredSibling[]): KeyObject {
   return {
@@ -76,23 +78,31 @@ export class KeptWrites {
     this.#scan(undefined, join, store);
   }
 
-  /** Deletes the rows that the local copy covers. Call only while that copy has nothing that the team lacks. */
-  prune(done: () => void): void {
+  /** Deletes the rows that the local copy covers, if `inTeam` confirms that the team has their writes too. */
+  prune(inTeam: InTeam, done: () => void): void {
     if (!this.#mayBeCovered || this.#contexts === undefined || this.#contexts.size === 0) return done();
     this.#mayBeCovered = false;
     const check = ({ ref, object }: StoredHint, { siblings }: KeyObject, next: () => void): void =>
       this.#kernel.read(ref, (bytes) => {
         const copy = bytes && decodeStored(bytes);
         if (copy === undefined || !siblings.every(({ dot }) => covers(copy.context, dot))) return next();
-        this.#kernel.commit([{ kind: 'hint-done', target: this.#self, ref, object }], ({ ok }) => {
-          if (ok) this.#contexts?.delete(ref.id);
-          else this.#mayBeCovered = true;
-          this.#kernel.notify(() => ({ kind: 'members' }));
+        inTeam(ref, siblings, (isInTeam) => {
+          if (isInTeam) return this.#delete(ref, object, next);
+          this.#mayBeCovered = true;
           next();
         });
       });
     this.#scan(undefined, check, (isWhole) => {
       this.#mayBeCovered ||= !isWhole;
+      done();
+    });
+  }
+
+  #delete(ref: KeyRef, object: Uint8Array, done: () => void): void {
+    this.#kernel.commit([{ kind: 'hint-done', target: this.#self, ref, object }], ({ ok }) => {
+      if (ok) this.#contexts?.delete(ref.id);
+      else this.#mayBeCovered = true;
+      this.#kernel.notify(() => ({ kind: 'members' }));
       done();
     });
   }

@@ -154,8 +154,9 @@ export class ReaderRole {
     if (this.#isRunning || this.#fencing.isQuarantined) return;
     this.#isRunning = true;
     const end = (): void => void (this.#isRunning = false);
-    const prune = (): void => (this.#isUnaligned ? end() : this.#parts.kept.prune(end));
-    this.#parts.kept.load((isLoaded) => {
+    const { kept, sync } = this.#parts;
+    const prune = (): void => (this.#isUnaligned ? end() : kept.prune(sync.isInTeam.bind(sync), end));
+    kept.load((isLoaded) => {
       if (!isLoaded) end();
       else if (!this.#stored.isCopyOnly) prune();
       // Writes that were accepted before the demotion must be on disk before anything is compared.

@@ -19,6 +19,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRepair } from '../repair/key-repair.ts';
 import type { Difference, MerkleDiff } from '../repair/merkle-diff.ts';
 import { hashOfAll } from '../repair/merkle-hash.ts';
+import { decodeStored } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Scope } from '../ring/scope.ts';
@@ -91,6 +92,21 @@ export class ReaderSync {
     );
   }
 
+  /**
+   * Whether the team has these writes of the local copy. A reader asks an owner, because its copy may have got them
+   * back from another device that was demoted.
+   */
+  isInTeam({ bucket, key, partition }: KeyRef, siblings: readonly StoredSibling[], done: Done): void {
+    if (!this.#team.isCopyOnly) return done(true);
+    const owners = this.#team.ownersOf(partition, this.#team.buckets.settings(bucket).n);
+    const owner = this.#team.alivePeers().find((peer) => owners.includes(peer));
+    if (owner === undefined || this.#team.handingOver().length > 0) return done(false);
+    requestWithRetry(this.#kernel, owner, { kind: 'read', bucket, key, digest: false, asPrimary: true }, (reply) => {
+      const theirs = reply?.kind === 'read-reply' && reply.object !== undefined ? decodeStored(reply.object) : undefined;
+      done(theirs !== undefined && siblings.every(({ dot }) => covers(theirs.context, dot)));
+    });
+  }
+
   #roots(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
     this.#parts.walk.roots(pass.peer, pass.scope, partitions, (roots) => {
       if (roots === undefined) return done();
@@ -149,7 +165,8 @@ export class ReaderSync {
       if (typeof held !== 'object') return done(held !== 'unreadable');
       const read = { kind: 'read', bucket, key, digest: false, asPrimary: true } as const;
       requestWithRetry(this.#kernel, pass.peer, read, (reply) => {
-        if (reply?.kind !== 'read-reply' || reply.refused || !pass.isWanted()) return done(false);
+        // An owner whose record is damaged refuses the read. It lacks every write, and a handover may be its only source.
+        if (reply?.kind !== 'read-reply' || (reply.refused && pass.kind !== 'hand-over') || !pass.isWanted()) return done(false);
         const { object: bytes, readEpoch } = reply;
         const theirs = { bytes, readEpoch, context: bytes ? decodeObject(bytes).context : EMPTY_CONTEXT };
         this.#settle(pass, { ref, ours: held.object, theirs }, done);

@@ -3,7 +3,9 @@
  * have a later write, so a normal read should follow.
  */
 import { EMPTY_OBJECT, liveSiblings, superseded } from '../causality/key-object.ts';
+import type { KeyObject } from '../causality/sibling.ts';
 import type { Fencing } from '../fencing/fencing.ts';
+import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { absentOwners } from '../quorum/absent-owners.ts';
@@ -57,27 +59,46 @@ export function readOwnCopy(
 }
 
 /** Makes a reader's request fall back on its own copy if too few owners reply, unless the request is strict. */
-export function withReadersCopy(team: TeamState, replicaServer: ReplicaServer, request: GetRequest): GetRequest {
-  const { ref, acceptsStale, respond } = request;
+export function withReadersCopy(
+  { kernel, team }: { readonly kernel: Kernel; readonly team: TeamState },
+  replicaServer: ReplicaServer,
+  request: GetRequest,
+): GetRequest {
+  const { ref, acceptsStale, timeoutMs, respond } = request;
+  if (!acceptsStale) return request;
+  const deadlineMs = kernel.now.nowMs + timeoutMs;
+  let own: { readonly stored: KeyObject | undefined } | undefined;
+  let onRead = (): void => undefined;
+  // The copy is read at once, because no time is left for that after the owners have timed out.
+  replicaServer.readHere(ref, (held) => {
+    // Only a complete copy can say that a key does not exist.
+    own = { stored: typeof held === 'string' ? undefined : (held?.object ?? (team.hasCopy ? EMPTY_OBJECT : undefined)) };
+    onRead();
+  });
+  const fallBack = (outcome: Extract<Refusal, { readonly kind: 'unreachable' }>): void => {
+    if (own?.stored === undefined) return respond(outcome);
+    const object = visibleSiblings(team, ref, own.stored);
+    respond({
+      kind: 'reading',
+      object,
+      hidden: superseded(own.stored, object),
+      replies: [{ member: team.self, role: 'fallback', standsFor: undefined }],
+      needed: outcome.needed,
+      evidence: 0,
+      away: outcome.silent ?? [],
+    });
+  };
   return {
     ...request,
     respond: (outcome) => {
-      if (outcome.kind !== 'unreachable' || !acceptsStale) return respond(outcome);
-      replicaServer.readHere(ref, (held) => {
-        // Only a complete copy can say that a key does not exist.
-        if (typeof held === 'string' || (held === undefined && !team.hasCopy)) return respond(outcome);
-        const stored = held?.object ?? EMPTY_OBJECT;
-        const object = visibleSiblings(team, ref, stored);
-        respond({
-          kind: 'reading',
-          object,
-          hidden: superseded(stored, object),
-          replies: [{ member: team.self, role: 'fallback', standsFor: undefined }],
-          needed: outcome.needed,
-          evidence: 0,
-          away: outcome.silent ?? [],
-        });
-      });
+      if (outcome.kind !== 'unreachable') return respond(outcome);
+      if (own !== undefined) return fallBack(outcome);
+      const timer = kernel.after(Math.max(0, deadlineMs - kernel.now.nowMs), () => onRead());
+      onRead = (): void => {
+        onRead = (): void => undefined;
+        kernel.timers.cancel(timer);
+        fallBack(outcome);
+      };
     },
   };
 }

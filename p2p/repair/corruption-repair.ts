@@ -63,7 +63,10 @@ export class CorruptionRepair {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'damaged', key: ref.key } });
     }
     this.#repair(ref, () => {
-      if (isNew && this.#damaged.has(ref.id)) this.#recount(ref);
+      if (!this.#damaged.has(ref.id)) return;
+      // The team may have collected the key without this reader. If it has not, the reader fetches the key again.
+      if (this.#team.isCopyOnly) this.#dropDamaged(ref);
+      else if (isNew) this.#recount(ref);
     });
   }
 
@@ -77,6 +80,11 @@ export class CorruptionRepair {
     if (!this.#damaged.delete(ref.id)) return;
     this.#repaired += 1;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'mended', key: ref.key } });
+  }
+
+  /** No intact record has the empty hash, so only a damaged one is dropped. */
+  #dropDamaged(ref: KeyRef): void {
+    this.#parts.replica.drop(ref, { hash: new Uint8Array(), isKept: () => false, alsoDamaged: true }, () => undefined);
   }
 
   #recount({ partition, leaf }: KeyRef): void {

@@ -250,7 +250,8 @@ export class Replica {
       onDamage: 'start-empty',
       keepsReserve,
       change: (before) => {
-        isFenced = this.#fencing.epoch.isBefore(readEpoch);
+        // A write that ends after a demotion must not return to the reader's copy, which has kept and dropped it.
+        isFenced = this.#fencing.epoch.isBefore(readEpoch) || this.#team.isCopyOnly;
         return isFenced ? undefined : { ...joined(before, incoming), hintTargets: targets };
       },
       done: (result) => done(isFenced ? FENCED : result),
