@@ -102,7 +102,8 @@ export class ReaderSync {
     const owner = this.#team.alivePeers().find((peer) => owners.includes(peer));
     if (owner === undefined || this.#team.handingOver().length > 0) return done(false);
     requestWithRetry(this.#kernel, owner, { kind: 'read', bucket, key, digest: false, asPrimary: true }, (reply) => {
-      const theirs = reply?.kind === 'read-reply' && reply.object !== undefined ? decodeStored(reply.object) : undefined;
+      const theirs =
+        reply?.kind === 'read-reply' && reply.object !== undefined ? decodeStored(reply.object) : undefined;
       done(theirs !== undefined && siblings.every(({ dot }) => covers(theirs.context, dot)));
     });
   }
@@ -166,7 +167,8 @@ export class ReaderSync {
       const read = { kind: 'read', bucket, key, digest: false, asPrimary: true } as const;
       requestWithRetry(this.#kernel, pass.peer, read, (reply) => {
         // An owner whose record is damaged refuses the read. It lacks every write, and a handover may be its only source.
-        if (reply?.kind !== 'read-reply' || (reply.refused && pass.kind !== 'hand-over') || !pass.isWanted()) return done(false);
+        if (reply?.kind !== 'read-reply' || (reply.refused && pass.kind !== 'hand-over') || !pass.isWanted())
+          return done(false);
         const { object: bytes, readEpoch } = reply;
         const theirs = { bytes, readEpoch, context: bytes ? decodeObject(bytes).context : EMPTY_CONTEXT };
         this.#settle(pass, { ref, ours: held.object, theirs }, done);

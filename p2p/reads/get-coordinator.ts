@@ -118,7 +118,10 @@ export class GetCoordinator {
 
   coordinate(asked: GetRequest, isSecond = false): void {
     const { isCopyOnly } = this.#team;
-    const request = isCopyOnly && !isSecond ? withReadersCopy({ kernel: this.#kernel, team: this.#team }, this.#parts.replicaServer, asked) : asked;
+    const request =
+      isCopyOnly && !isSecond
+        ? withReadersCopy({ kernel: this.#kernel, team: this.#team }, this.#parts.replicaServer, asked)
+        : asked;
     const overlap = overlapSize(
       this.#team.buckets.settings(request.ref.bucket).w,
       this.#team.preferenceList(request.ref).primaries.length,

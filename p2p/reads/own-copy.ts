@@ -72,7 +72,9 @@ export function withReadersCopy(
   // The copy is read at once, because no time is left for that after the owners have timed out.
   replicaServer.readHere(ref, (held) => {
     // Only a complete copy can say that a key does not exist.
-    own = { stored: typeof held === 'string' ? undefined : (held?.object ?? (team.hasCopy ? EMPTY_OBJECT : undefined)) };
+    own = {
+      stored: typeof held === 'string' ? undefined : (held?.object ?? (team.hasCopy ? EMPTY_OBJECT : undefined)),
+    };
     onRead();
   });
   const fallBack = (outcome: Extract<Refusal, { readonly kind: 'unreachable' }>): void => {

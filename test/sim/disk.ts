@@ -59,6 +59,8 @@ export class Disk {
   onObject: (ref: KeyRef, bytes: Uint8Array, isHint: boolean) => void = () => undefined;
   /** Called when the disk loses a record, or with `undefined` when it loses everything. */
   onLoss: (keyId: string | undefined) => void = () => undefined;
+  /** Called before a key and its earlier versions are dropped. */
+  onDropping: (keyId: string) => void = () => undefined;
   /** Called for each dropped key, with its last stored bytes. */
   onDrop: (keyId: string, bytes: Uint8Array) => void = () => undefined;
   /** Loss count per key. Losses of the whole disk are counted under `undefined`. */
@@ -371,6 +373,7 @@ export class Disk {
       }
       case 'drop': {
         const before = this.objects.get(mutation.ref.id);
+        this.onDropping(mutation.ref.id);
         this.#earlier.keep(mutation.ref.id, before);
         this.objects.delete(mutation.ref.id);
         this.#deletions.delete(mutation.ref.id);

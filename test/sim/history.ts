@@ -5,7 +5,7 @@
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT, union } from '../../p2p/causality/causal-context.ts';
 import { compareDots, dotName } from '../../p2p/causality/dot.ts';
-import type { KeyObject, StoredSibling } from '../../p2p/causality/sibling.ts';
+import type { KeyObject } from '../../p2p/causality/sibling.ts';
 import { NO_RETRY } from '../../p2p/causality/replaced-writes.ts';
 import { stampOf } from '../../p2p/causality/stamp.ts';
 import type { BucketSettings, Dot, KeyRef } from '../../p2p/types.ts';
@@ -40,7 +40,6 @@ export interface WrittenDot {
   readonly dot: Dot;
   /** The timestamp assigned by the coordinator. */
   readonly stamp: number;
-  readonly writtenBy: string;
   /** When the dot first became durable on any disk. */
   readonly madeMs: number;
   /**
@@ -181,7 +180,7 @@ export class History {
         'I4',
         () => `${writeId}, which nobody can retry, was made again as ${name}`,
       );
-      const known = write.dots.get(name) ?? this.#learn(write, sibling);
+      const known = write.dots.get(name) ?? this.#learn(write, dot, stampOf(sibling));
       known.isWithMember ||= identityOf(process) === process;
       const text = value === undefined ? undefined : new TextDecoder().decode(value);
       demand(text === write.value, 'I6', () => `${writeId} has the value ${text}`);
@@ -243,13 +242,12 @@ export class History {
     return this.settings.get(bucket)?.some(({ resolution }) => resolution === wanted) === true;
   }
 
-  #learn(write: WriteRecord, sibling: StoredSibling): WrittenDot {
-    const { dot, writtenBy } = sibling;
+  #learn(write: WriteRecord, dot: Dot, stamp: number): WrittenDot {
     const name = `${write.ref.id} ${dotName(dot)}`;
     const known = this.#writeOfDot.get(name) ?? write.id;
     demand(known === write.id, 'dots', () => `${dotName(dot)} names both ${known} and ${write.id}`);
     this.#writeOfDot.set(name, write.id);
-    const written = { dot, stamp: stampOf(sibling), writtenBy, madeMs: this.#nowMs(), isWithMember: false };
+    const written = { dot, stamp, madeMs: this.#nowMs(), isWithMember: false };
     write.dots.set(dotName(dot), written);
     return written;
   }

@@ -1,12 +1,12 @@
 /** Determines whether a disk's content also exists on other disks, so that no fault destroys the last copy. */
 import { covers } from '../../p2p/causality/causal-context.ts';
-import { dotName } from '../../p2p/causality/dot.ts';
 import { MEMBER_ROW } from '../../p2p/membership/local-member.ts';
 import { decodeRecord } from '../../p2p/membership/member-record.ts';
-import type { Dot, KeyRef, MemberStatus } from '../../p2p/types.ts';
+import type { KeyRef, MemberStatus } from '../../p2p/types.ts';
 import { decoded } from './decoded.ts';
 import type { SimMember } from './member.ts';
 import type { Simulator } from './simulator.ts';
+import { versionName } from './version-name.ts';
 
 const GONE: readonly MemberStatus[] = ['left', 'removed'];
 
@@ -53,10 +53,6 @@ export function versionsOnlyOn(sim: Simulator, member: SimMember): readonly stri
 /** True if the disk records that `name` has left or was removed. */
 export function saysGone({ disk }: SimMember, name: string): boolean {
   return disk.meta(`${MEMBER_ROW}${name}`).some(({ bytes }) => GONE.includes(decodeRecord(bytes).status));
-}
-
-export function versionName(keyId: string, dot: Dot): string {
-  return `${keyId} ${dotName(dot)}`;
 }
 
 function versionsOn({ disk }: SimMember): readonly string[] {

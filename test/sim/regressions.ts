@@ -277,4 +277,12 @@ export const REGRESSIONS: readonly Regression[] = [
     found: 'no fault of the engine: the simulator allowed one timeout for the read and the write of an import',
   },
   { seed: 3, more: { access: true }, found: "AX-112: a reader's copy kept a write that no owner ever got" },
+  {
+    seed: 82,
+    more: { access: true },
+    found: "AX-105: a kept write was deleted because it had returned to the reader's copy",
+  },
+  { seed: 217, more: { access: true }, found: "AX-106: an owner's damaged record blocked a handover forever" },
+  { seed: 235, more: { access: true }, found: 'AX-112: a reader began to read its own copy only after the timeout' },
+  { seed: 300, more: { access: true }, found: 'AX-112: a promoted reader kept a damaged record of a collected key' },
 ];

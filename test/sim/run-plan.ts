@@ -104,7 +104,7 @@ export class Run {
           checkStoredUnforged(process, ref, object);
           history.durable(process, ref, object);
           // A reader's copy may lag behind a collection, and reverts to the team's state where it kept a change.
-          if (this.sim.process(process)?.access === 'reader') this.#deletions.lost(process, undefined);
+          if (this.sim.process(process)?.team?.isCopyOnly === true) this.#deletions.lost(process, undefined);
           else if (!isHint) this.#deletions.durable(process, ref, object);
         },
         loss: (process, keyId) => {
@@ -112,7 +112,8 @@ export class Run {
           this.#closing.lost(process, keyId);
         },
         drop: (process, keyId) => {
-          history.gaveUp(process, keyId);
+          // A write that was under way at a demotion may be acknowledged after its key was kept and dropped.
+          if (this.sim.process(process)?.team?.isCopyOnly !== true) history.gaveUp(process, keyId);
           this.#deletions.lost(process, keyId);
         },
         takenAway: (keyId, known, isElsewhere) => history.takenAway(keyId, known, isElsewhere),
@@ -206,7 +207,7 @@ export class Run {
 
   /** Waits for earlier versions, which may arrive after their keys. */
   #remember(all: readonly Shown[]): void {
-    if (this.faults.hadLosses || this.grants.forced.size > 0) return;
+    if (this.faults.hadLosses) return;
     this.waitUntil('I5', () =>
       all.map((shown) => findForgotten(this.sim, this.history, shown)).find((lost) => lost !== undefined),
     );

@@ -34,6 +34,7 @@ import { SeededRandom } from './random.ts';
 import type { Tamper } from './tamper.ts';
 import type { TraceMode } from './trace.ts';
 import { Trace } from './trace.ts';
+import { versionName } from './version-name.ts';
 
 /** Simulated disks hold few keys, so they are scrubbed every few seconds. */
 const SCRUB = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
@@ -196,6 +197,7 @@ export class Simulator {
   /** Removes a member and its disk from the simulation. */
   retire(member: SimMember): void {
     this.#watch.retiring(member);
+    for (const keyId of member.disk.objects.keys()) this.#loseVersions(member, keyId);
     this.gone.add(member.name);
     member.retire();
     this.members.delete(member.name);
@@ -295,6 +297,14 @@ export class Simulator {
     return this.forgotten.get(keyId)?.some(({ atMs, context }) => atMs <= byMs && covers(context, dot)) === true;
   }
 
+  /** A demoted device hands over no earlier version that the owners have seen replaced, and none of its own. */
+  #loseVersions(member: SimMember | undefined, keyId: string): void {
+    if (member === undefined || !this.readers.has(member.name)) return;
+    const current = member.disk.copies(keyId).flatMap(({ bytes }) => decoded(bytes).siblings);
+    for (const { dot } of [...current, ...member.disk.versionsOf(keyId)])
+      this.lostVersions.add(versionName(keyId, dot));
+  }
+
   #dropped(process: string, keyId: string, object: KeyObject): void {
     const isReaped = this.process(process)?.forgetting.has(keyId) === true && liveSiblings(object).length === 0;
     if (isReaped)
@@ -340,6 +350,7 @@ export class Simulator {
     const disk = new Disk(diskName, this.queue, random.fork('disk'), options, this.#tamper.disk ?? {});
     disk.onObject = (ref, bytes, isHint) => this.#watch.object(process, ref, bytes, isHint);
     disk.onLoss = (keyId) => this.#watch.loss(process, keyId);
+    disk.onDropping = (keyId) => this.#loseVersions(this.process(process), keyId);
     disk.onDrop = (keyId, bytes) => this.#dropped(process, keyId, decoded(bytes));
     const { machine, admission } = this.#record(name, inviter?.name);
     const isReleased = options.released.includes(name);

@@ -28,18 +28,19 @@ export function judgeAccess(run: Run): void {
   // A clock that jumped delays collection by design.
   const isCollecting =
     sim.options.reapDayMs < QUIET.reapDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
-  if (isCollecting) collectWithoutReaders(run, settle);
+  // So do clocks that differ, if the latest write wins.
+  const bucket = [...history.settings.keys()].find((name) => !history.wasLatestOnly(name));
+  if (isCollecting && bucket !== undefined) collectWithoutReaders(run, bucket, settle);
 }
 
 /**
  * A5: the team collects a tombstone while its readers are off. They still hold the value, and one of them is promoted
  * before it starts again, so I3 has to hold against its copy.
  */
-function collectWithoutReaders(run: Run, settle: (how: string) => void): void {
+function collectWithoutReaders(run: Run, bucket: string, settle: (how: string) => void): void {
   const { sim, history, grants } = run;
   const readers = readersOf(sim);
   const admin = sim.running().find(({ access }) => access === 'admin')?.name;
-  const [bucket = ''] = history.settings.keys();
   const write = (verb: string, id: string): void => {
     const step = parseStep(0, wordsOf(`${verb} ${admin} ${bucket}/${KEY} ${id} id=${id} as=${KEY} seen=${KEY} w=all`));
     if (step?.type === 'operation') run.clients.perform(step);

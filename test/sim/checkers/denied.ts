@@ -66,7 +66,7 @@ function lastingWrites(sim: Simulator, history: History, member: SimMember, ref:
     n === 'all' ? new Set([...primaries, ...owners]).size : Math.max(primaries.length, owners.length);
   return history.writesOf(ref).filter(({ value, owners, dots }) => {
     if (value === undefined || owners.length === 0 || owners.length < quorumSize(w, copiesThen(owners))) return false;
-    const staying = owners.filter((owner) => !sim.gone.has(owner) && team.access.of(owner) !== 'reader');
+    const staying = owners.filter((owner) => !sim.gone.has(owner) && !sim.readers.has(owner));
     const hasIt = (owner: string): boolean => {
       const disk = sim.members.get(owner)?.disk;
       const bytes = disk?.damaged.has(ref.id) === false ? disk.objects.get(ref.id)?.bytes : undefined;

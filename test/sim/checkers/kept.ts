@@ -5,8 +5,8 @@
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { isRepeated, lastingDots, type History, type WriteRecord } from '../history.ts';
-import { versionName } from '../other-copies.ts';
 import type { Simulator } from '../simulator.ts';
+import { versionName } from '../version-name.ts';
 import { showsWrite, type Shown } from './shown.ts';
 
 const DAY_MS = 86_400_000;
@@ -19,11 +19,7 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
   if (!history.knowsAll || sim.hadClones || sim.options.released.length > 0) return undefined;
   for (const ref of history.keys.values()) {
     const earlier = earlierOf(history, shown, ref).filter(
-      ({ dots }) =>
-        // Nobody takes a demoted device's own earlier versions from it.
-        ![...dots.values()].every(
-          ({ dot, writtenBy }) => sim.lostVersions.has(versionName(ref.id, dot)) || sim.readers.has(writtenBy),
-        ),
+      ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),
     );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
     // Skip the key if a clock jumped far enough for its versions to expire.
