@@ -150,7 +150,7 @@ class Run {
   }
 
   async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {
-    const { plan, signal, dryRun, keepsExisting = false } = this.#options;
+    const { plan, signal, dryRun } = this.#options;
     const { at, bucket, key, isSibling = false } = step;
     const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
     const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
@@ -159,7 +159,7 @@ class Run {
     const live = withValues(siblings);
     const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
     for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
-    if (keepsExisting && live.length > 0) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
+    this.#refuseTaken(live);
     // An import does not roll an edit back to a value that the key had before.
     if (!live.every(isImported))
       for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
@@ -180,6 +180,10 @@ class Run {
       ...(old && { before: { value: Buffer.from(old.value).toString('base64'), contentType: old.contentType } }),
     };
     return { entry, ...version, context: isSibling ? '' : context };
+  }
+
+  #refuseTaken(live: readonly ReadSibling[]): void {
+    if (this.#options.keepsExisting && live.length > 0) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
   }
 
   /** The upload's id lets a later attempt use the parts that are stored already. */

@@ -5,7 +5,19 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { TeamList } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type RunningMember } from './member-harness.ts';
+import { provideNamespaces } from '../provide/index.ts';
+import { NamespaceLab } from './namespace-lab.ts';
+import { allSeeAll, type Asked } from './team-steps.ts';
+import {
+  ask,
+  LAUNCHER,
+  removeDir,
+  soon,
+  startMember,
+  startMemberIn,
+  temporaryDir,
+  type RunningMember,
+} from './member-harness.ts';
 
 let dir: string;
 let anna: RunningMember;
@@ -50,4 +62,31 @@ test('TM-8 TM-9 the command line joins a further team, moves a note there and ch
   anna = await startMember(join(dir, 'anna'), 'anna', ['--team', 'Owners']);
   assert.equal(anna.teamId, ben.teamId);
   assert.match(ringleaf('copies').stdout, /move +notes +Owners +done/);
+});
+
+test('TM-19 a further team joins a neighbour by six words', TIMEOUT, async (t) => {
+  await provideNamespaces();
+  const lab = new NamespaceLab(['m1', 'm2'].map((name) => ({ name, subnet: 0 })));
+  t.after(() => lab.destroy());
+  const start = async (name: string, team: string) => {
+    const args = ['--no-dht', '--create-team', team, '--partitions', '8'];
+    const member = await startMemberIn(lab.prefix(name), join(dir, name), name, args);
+    t.after(() => member.kill());
+    return member;
+  };
+  const [host, guest] = [await start('m1', 'Owners'), await start('m2', 'Office')];
+  const { dataDir } = (await guest.ask('POST', '/v1/teams', { body: '{}' })).json();
+  const further: Asked = { ask: (method, path, options) => ask(join(dataDir, 'ringleaf.sock'), method, path, options) };
+  await host.ask('PUT', '/v1/door', { body: '{}' });
+  await soon(async () => assert.equal((await further.ask('GET', '/v1/neighbours')).json().neighbours.length, 1));
+  const { words } = (await further.ask('POST', `/v1/neighbours/${host.memberId}/ask`)).json().asked;
+  await soon(async () => assert.deepEqual((await host.ask('GET', '/v1/door')).json().asking?.words, words));
+  const { memberId: member } = (await host.ask('GET', '/v1/door')).json().asking;
+  await host.ask('POST', '/v1/door/answer', { body: JSON.stringify({ member, isWelcome: true }) });
+  await allSeeAll([host, further]);
+  const { teams } = (await guest.ask('GET', '/v1/teams')).json() as TeamList;
+  assert.deepEqual(
+    teams.map(({ name }) => name),
+    ['Office', 'Owners'],
+  );
 });

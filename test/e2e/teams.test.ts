@@ -148,6 +148,7 @@ test(
 
     await withDesktop({ dataDir, env, args: ['--team', 'owners'] }, async ({ page }) => {
       await shows(page, 'Owners');
+      await page.getByTestId('team-is-down').waitFor();
       await choose(page, 'Office');
       await page.getByTestId('team-passphrase').fill(PASSPHRASE);
       await screenshotThemes(page, 'teams-electron-locked');

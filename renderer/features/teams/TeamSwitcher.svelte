@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The team's name as a menu of this device's teams. */
-  import { Check, ChevronsUpDown, ListX, Lock, Plus } from '@lucide/svelte';
+  import { Check, ChevronsUpDown, ListX, Lock, Plus, TriangleAlert } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import type { Params } from '../../../main/contract/index.ts';
   import { messageOf } from '../../client/client.ts';
@@ -19,8 +19,12 @@
   const { current } = $derived(teams);
   const name = $derived(app.status?.team?.name ?? (current === undefined ? '' : nameOf(current)));
   const elsewhere = $derived(app.otherTeams.reduce((sum, { conflicts }) => sum + conflicts, 0));
+  const isOneDown = $derived(app.otherTeams.some(({ state }) => state === 'locked' || state === 'failed'));
   const hasOnlyMe = $derived(teams.all.some((team) => team.name === t('onlyMe') && !isRemovable(team)));
+  let trigger = $state<HTMLElement | null>(null);
   let isRemoving = $state(false);
+
+  const addOnlyMe = (): void => add({ name: t('onlyMe') });
 
   function add(params: Params<'addTeam'>): void {
     teams.add(params).catch((error: unknown) => notify('error', messageOf(error)));
@@ -36,18 +40,32 @@
       })),
     ),
   );
+
+  /** A narrow window has no room for the team's name, so the palette offers the rest of this menu. */
+  $effect(() => {
+    const entry = { detail: t('teams'), can: () => trigger?.offsetParent === null };
+    return app.actions.offer([
+      { ...entry, id: 'add-team', label: t('addTeam'), run: () => add({}) },
+      ...(hasOnlyMe ? [] : [{ ...entry, id: 'add-only-me', label: t('addOnlyMe'), run: addOnlyMe }]),
+    ]);
+  });
 </script>
 
 {#if !onPage || teams.all.length > 1}
   <nav class={{ page: onPage }} aria-label={t('teams')}>
     <DropdownMenu.Root onOpenChange={(isOpen) => void (isOpen && teams.refresh())}>
-      <DropdownMenu.Trigger class="team-trigger" title={t('switchTeam')} data-testid="team-switcher">
+      <DropdownMenu.Trigger bind:ref={trigger} class="team-trigger" title={t('switchTeam')} data-testid="team-switcher">
         <span class="mark"><Leaf /></span>
         <span class="team">{name}</span>
         {#if elsewhere > 0}
           <span class="count">
             <Badge tone="conflict" aria-hidden="true" data-testid="teams-to-merge">{elsewhere}</Badge>
             <span class="visually-hidden">{t('toMergeElsewhere', { count: elsewhere })}</span>
+          </span>
+        {/if}
+        {#if isOneDown}
+          <span class="down" data-testid="team-is-down">
+            <TriangleAlert size={14} aria-hidden="true" /><span class="visually-hidden">{t('oneIsDown')}</span>
           </span>
         {/if}
         <span class="chevron"><ChevronsUpDown size={14} aria-hidden="true" /></span>
@@ -85,7 +103,7 @@
           {/if}
           <DropdownMenu.Separator class="menu-line" />
           {#if !hasOnlyMe}
-            <DropdownMenu.Item class="menu-item" data-testid="add-only-me" onSelect={() => add({ name: t('onlyMe') })}>
+            <DropdownMenu.Item class="menu-item" data-testid="add-only-me" onSelect={addOnlyMe}>
               <Lock size={16} aria-hidden="true" />{t('addOnlyMe')}
             </DropdownMenu.Item>
           {/if}
@@ -154,6 +172,11 @@
   .mark {
     color: var(--accent);
   }
+  .down {
+    display: grid;
+    flex: none;
+    color: var(--warn);
+  }
   .chevron {
     color: var(--text-faint);
   }
@@ -180,7 +203,7 @@
     font-size: var(--size-xs);
   }
   @media (max-width: 52rem) {
-    nav:not(.page) :is(.team, .chevron) {
+    nav:not(.page) :is(.team, .chevron, .down) {
       display: none;
     }
     nav:not(.page) .count {

@@ -10,6 +10,7 @@ export default {
     shown: 'angezeigt',
     toMerge: '{ $count } zusammenzuführen',
     toMergeElsewhere: '{ $count } in anderen Teams zusammenzuführen',
+    oneIsDown: 'Ein anderes Team ist nicht geöffnet und gleicht sich nicht ab',
     starting: 'Startet…',
     locked: 'Wartet auf die Passphrase',
     failed: 'Konnte nicht starten',

@@ -8,6 +8,7 @@ export const t = translator('switcher', {
   shown: 'shown',
   toMerge: '{ $count } to merge',
   toMergeElsewhere: '{ $count } to merge in other teams',
+  oneIsDown: 'Another team is not open, and does not sync',
   starting: 'Starting…',
   locked: 'Waits for its passphrase',
   failed: 'Could not start',

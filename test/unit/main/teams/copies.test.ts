@@ -147,3 +147,27 @@ test('TM-17 a copy without a source or a target is refused with its cause', asyn
   await assert.rejects(copy({}), { code: 'BAD_REQUEST' });
   assert.equal((await copy({ keys: ['missing.md'] })).error?.code, 'NOT_FOUND');
 });
+
+test('TM-18 a reader’s move is refused and loses nothing, and a reader can copy out', async (t) => {
+  const { device, office, copy, ended } = await twoTeams(t, { 'Ours.md': 'ours' });
+  const boss = (await Device.start(t, 'Owners')).window();
+  await write(boss, 'Theirs.md', 'theirs');
+  await boss('enableAccess', { enabled: true });
+  const { id: team } = await office('addTeam', { invite: (await boss('invite', {})).invite });
+  const owners = device.window(team);
+  await soon(async () => assert.equal((await owners('status', {})).membership?.status, 'up'));
+  const asEditor = await copy({ team, keys: ['Ours.md'], toBucket: 'new' });
+  assert.deepEqual([asEditor.state, asEditor.written], ['done', 1]);
+  const preview = await copy({ team, keys: ['Ours.md'], move: true, dryRun: true });
+  await boss('setAccess', { memberId: (await owners('status', {})).memberId, access: 'reader', force: true });
+  await soon(async () => assert.equal((await owners('teamAccess', {})).own, 'reader'));
+
+  const late = await ended(await office('runTeamCopy', { id: preview.id }));
+  assert.equal((late.error ?? late.failures[0])?.code, 'FORBIDDEN');
+  await assert.rejects(copy({ team, keys: ['Ours.md'] }), /may only read in “Owners”/);
+  const out = { team: 'first', bucket: 'notes', keys: ['Theirs.md'] };
+  await assert.rejects(owners('startTeamCopy', { ...out, move: true }), { code: 'FORBIDDEN' });
+  await owners('startTeamCopy', out);
+  await soon(async () => assert.deepEqual(await contents(office), { 'Ours.md': 'ours', 'Theirs.md': 'theirs' }));
+  assert.deepEqual(await contents(boss), { 'Theirs.md': 'theirs' });
+});

@@ -16,14 +16,14 @@ export class Device {
   readonly dataDir = join(this.root, 'data');
   #group: MemberGroup | undefined;
 
-  /** The first team is called Office. Everything is stopped and deleted after the test. */
-  static async start(t: TestContext): Promise<Device> {
+  /** Everything is stopped and deleted after the test. */
+  static async start(t: TestContext, name = 'Office'): Promise<Device> {
     const device = new Device();
     t.after(async () => {
       await device.stop();
       rmSync(device.root, { recursive: true, force: true });
     });
-    await device.restart(['--create-team', 'Office', '--partitions', '8']);
+    await device.restart(['--create-team', name, '--partitions', '8']);
     return device;
   }
 

@@ -14,6 +14,7 @@ const ELSEWHERE = new RegExp(
     'mirror/.*',
     'settings/.*',
     'team/.*',
+    'teams/.*',
     'transfer/.*',
     'history/(TrashView|GoBackDialog)',
   ].join('|')})\\.svelte$`,
