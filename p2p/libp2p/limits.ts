@@ -77,6 +77,11 @@ export const RELAYS_PER_DIAL_MAX = 4;
 export const DIRECT_FIRST_ADDRESSES = 4;
 /** How long a relayed link stays open beside a direct one, so that its frames in flight arrive. */
 export const RELAYED_LINGER_MS = 2_000;
+/**
+ * The window of a lane in a circuit. A relay queues all that a slow receiver has granted, and heartbeats wait behind it:
+ * 0.4 s at 10 Mbit/s, instead of 13 s with yamux's largest window.
+ */
+export const RELAYED_WINDOW_BYTES = 512 * 1024;
 /** A guest's circuit carries one join request and its answer. */
 export const GUEST_CIRCUIT_MS = 20_000;
 export const GUEST_BYTES_MAX = 256 * 1024;

@@ -15,7 +15,7 @@ import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import type { ExplainedRefusal, Verdict } from './lane-stream.ts';
 import { LaneStream } from './lane-stream.ts';
-import { CONNECTIONS_PER_PEER_MAX, MOVING_EVERY_MS, RELAYED_LINGER_MS, VERDICT_MAX_BYTES } from '../limits.ts';
+import { CONNECTIONS_PER_PEER_MAX, MOVING_EVERY_MS, RELAYED_LINGER_MS, RELAYED_WINDOW_BYTES, VERDICT_MAX_BYTES } from '../limits.ts';
 import type { HostLimits } from '../limits.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
@@ -23,6 +23,7 @@ import type { RefusalReason } from '../dialling/network-observations.ts';
 import { PendingConnections } from './pending-connections.ts';
 import { relayOf } from '../relay/circuit-addresses.ts';
 import { SendBudget } from '../framing/send-budget.ts';
+import { limitWindow } from '../tuning/lazy-yamux.ts';
 import { TeamProof } from './team-proof.ts';
 
 export const LANE_PROTOCOLS: Readonly<Record<Lane, string>> = {
@@ -230,6 +231,7 @@ export class Links {
     const { self, teamSecret } = this.#init;
     const ends = dialled ? { dialler: self, listener: link.member } : { dialler: link.member, listener: self };
     const proof = new TeamProof(teamSecret, ends, dialled ? 'dialler' : 'listener');
+    if (link.relay !== undefined) limitWindow(stream, RELAYED_WINDOW_BYTES);
     link.lanes[lane] = new LaneStream(
       stream,
       proof,

@@ -31,6 +31,11 @@ export function lazyYamux(init: YamuxInit): Yamux {
   };
 }
 
+/** Stops the stream's receive window from growing beyond `bytes`. */
+export function limitWindow(stream: Stream, bytes: number): void {
+  if ('maxStreamWindowSize' in stream) stream.maxStreamWindowSize = bytes;
+}
+
 interface StreamMaker {
   _newStream(...args: unknown[]): Stream;
 }
