@@ -86,12 +86,15 @@ export class Parts {
     const copy = await this.#local?.readPart(id, part);
     if (copy !== undefined) return copy;
     const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
-    const ask = (isHere: boolean): Promise<Outcome> =>
-      this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
+    const ask = (how: { readonly isHere?: boolean; readonly r?: 'quorum' }): Promise<Outcome> =>
+      this.#again(this.#reads, { ...command, ...how }, isAwaited ? WAITS_MS : []);
     // Parts are immutable, so a local copy with the right hash needs no quorum.
-    const first = await ask(true);
+    const first = await ask({ isHere: true });
     const local = goodIn(first);
-    const outcome = first.kind === 'read' && local === undefined ? await ask(false) : first;
+    let outcome = first.kind === 'read' && local === undefined ? await ask({ isHere: false }) : first;
+    // On a slow link, the other owners' replies wait behind parts, and a read with R = 1 settles for this device's miss.
+    if (outcome.kind === 'read' && outcome.siblings.length === 0 && outcome.away !== undefined)
+      outcome = await ask({ r: 'quorum' });
     const position = { part: String(index + 1), parts: String(parts.length) };
     if (outcome.kind === 'unreachable')
       throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
