@@ -6,6 +6,7 @@ import { after, afterEach, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { DoctorReport } from '../../main/contract/doctor-report.ts';
 import type { LevelInfo } from '../../main/contract/index.ts';
+import { stablePort } from '../../main/device/listen-ports.ts';
 import { provideRelease } from '../provide/release.ts';
 import { databaseBytes, partFilesOf } from '../unit/storage/parts/part-samples.ts';
 import {
@@ -193,3 +194,14 @@ test('ST-161 ST-132 the files of an older release migrate, and that release then
   await assert.rejects(start('migrating', [], released), /version 3, this program reads up to 2: update the program/);
   await assertOpens(await start('migrating', []), 'film');
 });
+
+for (const commit of ['4a5ccde', '8983cfe2'])
+  test(`RL-9 release ${commit} joins a team with a relay and reads its record`, async () => {
+    const launcher = join(await provideRelease(commit), 'main/ringleaf.js');
+    const address = `/ip4/127.0.0.1/tcp/${await stablePort('127.0.0.1', undefined)}`;
+    const relay = await start(`relay-${commit}`, [...FOUNDING, '--relay', '--listen', address, '--announce', address]);
+    const inviter = await start(`inviter-${commit}`, ['--join', await inviteOf(relay)]);
+    const old = await start(`old-${commit}`, ['--join', await inviteOf(inviter)], launcher);
+    await allSeeAll([relay, inviter, old]);
+    assert.equal((await writeToAll(old, '/v1/buckets/b/keys/k', { body: 'old' })).json().acks, 3);
+  });

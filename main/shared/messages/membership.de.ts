@@ -4,8 +4,8 @@ import type { t } from './membership.ts';
 export default {
   membership: {
     joinAdvice: `{ $outcome ->
-      [timed-out] Wenn es läuft und in diesem Netzwerk ist, verwirft eine Firewall die Verbindung: Erlauben Sie Ringleaf in der Firewall beider Geräte. Auch ein Gast-WLAN blockiert sie oft.
-      [unreachable] Es ist aus oder in einem anderen Netzwerk, oder seine Firewall weist die Verbindung ab.
+      [timed-out] Wenn es läuft und in diesem Netzwerk ist, verwirft eine Firewall die Verbindung: Erlauben Sie Ringleaf in der Firewall beider Geräte. Auch ein Gast-WLAN blockiert sie oft. Aus einem anderen Netzwerk braucht das Team einen laufenden Vermittler oder ein VPN.
+      [unreachable] Es ist aus oder in einem anderen Netzwerk, oder seine Firewall weist die Verbindung ab. Aus einem anderen Netzwerk braucht das Team einen laufenden Vermittler oder ein VPN.
       [refused] Es lehnt die Verbindung ab: Starten Sie dort Ringleaf oder erlauben Sie Ringleaf in seiner Firewall.
      *[other] Es muss eingeschaltet sein, Ringleaf ausführen und von diesem Netzwerk aus erreichbar sein.
     }`,

@@ -2,8 +2,8 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('membership', {
   joinAdvice: `{ $outcome ->
-    [timed-out] If it is on and in this network, a firewall drops the connection: allow Ringleaf in the firewall of both devices. Guest Wi-Fi often blocks it too.
-    [unreachable] It is off or in another network, or its firewall rejects the connection.
+    [timed-out] If it is on and in this network, a firewall drops the connection: allow Ringleaf in the firewall of both devices. Guest Wi-Fi often blocks it too. From another network, the team needs a relay that is on, or a VPN.
+    [unreachable] It is off or in another network, or its firewall rejects the connection. From another network, the team needs a relay that is on, or a VPN.
     [refused] It refuses the connection: start Ringleaf there, or allow Ringleaf in its firewall.
    *[other] It has to be on, with Ringleaf running, and in a network that leads here.
   }`,

@@ -15,7 +15,13 @@ import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import type { ExplainedRefusal, Verdict } from './lane-stream.ts';
 import { LaneStream } from './lane-stream.ts';
-import { CONNECTIONS_PER_PEER_MAX, MOVING_EVERY_MS, RELAYED_LINGER_MS, RELAYED_WINDOW_BYTES, VERDICT_MAX_BYTES } from '../limits.ts';
+import {
+  CONNECTIONS_PER_PEER_MAX,
+  MOVING_EVERY_MS,
+  RELAYED_LINGER_MS,
+  RELAYED_WINDOW_BYTES,
+  VERDICT_MAX_BYTES,
+} from '../limits.ts';
 import type { HostLimits } from '../limits.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
