@@ -20,7 +20,7 @@ const SITES: Readonly<Record<Site, { readonly subnet: string; readonly publicIp:
 };
 /** Resolves to the office's public address on every device. */
 export const OFFICE_NAME = 'office.ringleaf.test';
-export const OFFICE_IP = SITES.office.publicIp;
+const OFFICE_IP = SITES.office.publicIp;
 
 const ROUTER_RULES = `table ip router {
   chain forwarded { type nat hook prerouting priority -100; }
