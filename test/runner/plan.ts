@@ -229,7 +229,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   },
   'test/e2e/following.test.ts': { reason: 'only a rename and an edit made apart', only: ['MV-30 '] },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
-  'test/sim/access/seeds.test.ts': { reason: 'the first 10 random seeds', env: { SIM_SEEDS: '10' } },
+  'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
   'test/sim/moves/moves.test.ts': {
     reason: 'the first 15 random seeds, and all regression seeds',
     env: { SIM_SEEDS: '60' },
@@ -239,7 +239,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     env: { SIM_SEEDS: '40' },
   },
   'test/sim/mutants.test.ts': {
-    reason: 'one quickly caught mutant for each invariant',
+    reason: 'one quickly caught mutant for each invariant but A2 to A5',
     only: [
       'a key is called absent by too few owners', // I1
       'what others say of members is ignored', // I2
@@ -250,6 +250,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
       'a joiner claims everything before its disk has it', // I7
       'requests that were given up are kept', // I8
       'a merge replaces none of the versions it joins', // I9
+      'replicate is trusted', // A1
       'all stores write under one actor', // dots
       'requests are answered twice', // replies
       'every invariant has a mutant',

@@ -1,5 +1,5 @@
 /** Finds the first seed at which a mutant is caught. */
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 import { drawPlan } from './plan.ts';
 import { runPlan } from './run-plan.ts';
 import { drawSwarm } from './swarm.ts';

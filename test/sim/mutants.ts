@@ -6,6 +6,8 @@
  * `atSeed` is the first seed that catches the mutant. After changing the generators, update it with `npm run sim --
  * mutants`.
  */
+import { ACCESS_MUTANTS } from './access/mutants.ts';
+import type { Mutant } from './mutant.ts';
 import {
   arrivalTimes,
   asksOnlyThoseWhoAreHere,
@@ -50,22 +52,6 @@ import {
   withoutRecords,
 } from './mutations.ts';
 import type { Swarm } from './options.ts';
-import type { DrawMore } from './swarm.ts';
-import type { Tamper } from './tamper.ts';
-
-export interface Mutant {
-  readonly name: string;
-  /** The failure that the defect causes. */
-  readonly breaks: string;
-  /** The invariants whose checkers may catch the mutant. */
-  readonly caughtBy: readonly string[];
-  readonly atSeed: number;
-  readonly tamper: Tamper;
-  /** Faults that must be enabled for the defect to show. */
-  readonly more?: DrawMore;
-  /** Selects the runs in which the defect can show. */
-  readonly suits?: (swarm: Swarm) => boolean;
-}
 
 const many = ({ members }: Swarm): boolean => members > 2;
 const withKey =
@@ -607,4 +593,5 @@ export const MUTANTS: readonly Mutant[] = [
     more: { batches: true },
     suits: ({ downgraded, members }) => downgraded.length > 0 && members > 1,
   },
+  ...ACCESS_MUTANTS,
 ];

@@ -1,7 +1,7 @@
 /**
  * Performs access steps as an administrator would. Grants are concurrent with each other, but not with admissions and
- * removals: a void admission removes a device with all that was handed to it, and a void removal may leave a lost
- * device as the only administrator. No system could recover from either, so such steps wait.
+ * removals: a void admission removes a device with all that was handed to it, and a concurrent demotion may leave a
+ * lost device as the only administrator. The engine recovers from neither, so such steps wait.
  */
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Access } from '../../../p2p/types.ts';

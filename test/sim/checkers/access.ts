@@ -4,7 +4,8 @@
  * A4: a reader's copy equals the owners', and the reader serves it offline.
  */
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
-import { covers } from '../../../p2p/causality/causal-context.ts';
+import { covers, intersection, only, union, unionOf } from '../../../p2p/causality/causal-context.ts';
+import { dotName } from '../../../p2p/causality/dot.ts';
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Dot, KeyRef } from '../../../p2p/types.ts';
 import { decoded } from '../decoded.ts';
@@ -37,7 +38,14 @@ export function checkKept(sim: Simulator, history: History, member: SimMember, i
       'A2',
       () => `${member.name} keeps ${foreign?.writeId} of ${ref.key}, which ${foreign?.writtenBy} wrote, from the team`,
     );
-    history.takenAway(ref.id, context, isInTeam);
+    // If the latest write wins, a kept write has also replaced the earlier ones on this device that it had not seen.
+    const keptWrites = siblings.map(({ dot }) => history.writeOf(ref, dotName(dot)));
+    const outdated = history
+      .writesOf(ref)
+      .filter((write) => keptWrites.some((kept) => history.mayReplace(kept, write)))
+      .flatMap(({ dots }) => [...dots.values()].map(({ dot }) => only(dot)));
+    const replaced = intersection(unionOf(outdated), history.seenBy(member.name, ref));
+    history.takenAway(ref.id, union(context, replaced), isInTeam);
   }
 }
 

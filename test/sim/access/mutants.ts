@@ -1,0 +1,153 @@
+/** Deliberate defects of access, for the list in `../mutants.ts`. */
+import type { Effect } from '../../../p2p/kernel/events.ts';
+import type { Node } from '../../../p2p/node/node.ts';
+import type { MessageKind } from '../../../p2p/wire/message.ts';
+import { intercept } from '../intercept.ts';
+import type { Mutant } from '../mutant.ts';
+
+const more = { access: true };
+
+/** Defect: messages of this kind are handled as if their sender were no reader. */
+function trustsReaders(kind: MessageKind): (node: Node) => void {
+  return (node) => {
+    const { access } = node.core.team;
+    const isReader = access.isReader.bind(access);
+    intercept(node, (event, step) => {
+      if (event.kind !== 'message' || event.message.kind !== kind) return step(event);
+      access.isReader = (member) => member !== event.from && isReader(member);
+      const effects = step(event);
+      access.isReader = isReader;
+      return effects;
+    });
+  };
+}
+
+/** Defect: a handover is open for every reader. */
+function takesLateHandovers(node: Node): void {
+  const { access } = node.core.team;
+  const isHandingOver = access.isHandingOver.bind(access);
+  intercept(node, (event, step) => {
+    if (event.kind === 'message' && event.message.kind === 'hand-over') access.isHandingOver = () => true;
+    const effects = step(event);
+    access.isHandingOver = isHandingOver;
+    return effects;
+  });
+}
+
+/** Defect: a demoted device stores no row for the writes that it keeps. */
+function keepsNothing(node: Node): void {
+  const { self } = node.core.team;
+  const without = (effect: Effect): Effect =>
+    effect.kind === 'commit'
+      ? { ...effect, batch: effect.batch.filter((row) => row.kind !== 'hint' || row.target !== self) }
+      : effect;
+  intercept(node, (event, step) => step(event).map(without));
+}
+
+/** Defect: every demotion counts as forced. */
+function skipsHandovers({ core }: Node): void {
+  core.team.access.isHandingOver = () => false;
+}
+
+/** Defect: each member takes itself for the most senior. */
+function ranksItselfFirst({ core: { team } }: Node): void {
+  const seniority = team.roster.seniority.bind(team.roster);
+  team.roster.seniority = (a, b) => Number(b === team.self) - Number(a === team.self) || seniority(a, b);
+}
+
+/** Defect: a reader takes no keys but those that coordinators send it. */
+function neverFetches(node: Node): void {
+  intercept(node, (event, step) =>
+    event.kind === 'message' && event.message.kind === 'fetch-keys-reply' && node.core.team.isCopyOnly
+      ? []
+      : step(event),
+  );
+}
+
+/** Defect: a collection waits for readers. */
+function waitsForReaders({ tombstoneCollector, core }: Node): void {
+  tombstoneCollector.others = () => core.team.others();
+}
+
+/** Defect: a reader raises its epoch without dropping the keys that the team has collected. */
+function dropsNothing(node: Node): void {
+  const without = (effect: Effect): Effect =>
+    effect.kind === 'commit' && node.core.team.isCopyOnly && node.core.fencing.epoch.teamMinEpoch > 0
+      ? { ...effect, batch: effect.batch.filter(({ kind }) => kind !== 'drop') }
+      : effect;
+  intercept(node, (event, step) => step(event).map(without));
+}
+
+const TRUSTED: readonly (readonly [MessageKind, string])[] = [
+  ['replicate', 'it replaces and deletes values'],
+  ['batch', 'it replaces and deletes values'],
+  ['gossip-delta', 'it changes settings'],
+  ['typing', "its text appears in an editor's window"],
+];
+
+export const ACCESS_MUTANTS: readonly Mutant[] = [
+  ...TRUSTED.map(([kind, breaks]) => ({
+    name: `a reader's ${kind} is trusted`,
+    breaks,
+    caughtBy: ['A1'],
+    atSeed: 2,
+    tamper: { node: trustsReaders(kind) },
+    more,
+  })),
+  {
+    name: 'a handover never closes',
+    breaks: "a reader writes in an editor's name",
+    caughtBy: ['A1'],
+    atSeed: 2,
+    tamper: { node: takesLateHandovers },
+    more,
+  },
+  {
+    name: 'a demoted device keeps nothing',
+    breaks: 'what it wrote while apart is gone',
+    caughtBy: ['I1', 'I4'],
+    atSeed: 4,
+    tamper: { node: keepsNothing },
+    more,
+  },
+  {
+    name: 'a demoted device hands nothing over',
+    breaks: "the team loses others' writes that only it had",
+    caughtBy: ['A2'],
+    atSeed: 18,
+    tamper: { node: skipsHandovers },
+    more,
+  },
+  {
+    name: 'members differ on seniority',
+    breaks: 'concurrent grants end differently',
+    caughtBy: ['A3'],
+    atSeed: 19,
+    tamper: { node: ranksItselfFirst },
+    more,
+  },
+  {
+    name: 'a reader never fetches',
+    breaks: 'its copy lacks what it missed',
+    caughtBy: ['A4'],
+    atSeed: 1,
+    tamper: { node: neverFetches },
+    more,
+  },
+  {
+    name: 'a collection waits for readers',
+    breaks: 'tombstones stay forever',
+    caughtBy: ['A5'],
+    atSeed: 7,
+    tamper: { node: waitsForReaders },
+    more: { ...more, reaping: true },
+  },
+  {
+    name: 'a reader keeps the keys that were collected',
+    breaks: 'a deleted value comes back with its promotion',
+    caughtBy: ['I3', 'A4', 'I2'],
+    atSeed: 3,
+    tamper: { node: dropsNothing },
+    more: { ...more, reaping: true },
+  },
+];
