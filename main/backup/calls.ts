@@ -7,6 +7,7 @@ import { isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { exportsReachable } from '../engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Export, WindowTransfers } from '../engine/open-transfers.ts';
@@ -62,7 +63,8 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       kept: flag,
     }),
     handle(host, { kept: isKeptOnly, ...selection }) {
-      const { bucket, format, keys, reachable = false } = selection;
+      const { bucket, format, keys } = selection;
+      const reachable = exportsReachable(engineOf(host), selection.reachable);
       const [{ exports }, { kept }] = [host.transfers, host.session];
       if (isKeptOnly === true) {
         if (Object.keys(selection).length > 0) throw new ApiError('BAD_REQUEST', 'kept: takes no other parameter');

@@ -12,6 +12,11 @@ export function isReader(engine: Pick<Engine, 'standing'>): boolean {
   return engine.standing().access === 'reader';
 }
 
+/** Whether an export takes whatever is reachable. That is the default on a reader, which has a copy of every key. */
+export function exportsReachable(engine: Pick<Engine, 'standing'>, asked?: unknown): boolean {
+  return typeof asked === 'boolean' ? asked : isReader(engine);
+}
+
 /** Whether the member may have writes that the team lacks. A reader has none once it has handed over. */
 export function mayHoldWrites({ access, isHandingOver }: Pick<MemberSnapshot, 'access' | 'isHandingOver'>): boolean {
   return access !== 'reader' || isHandingOver;

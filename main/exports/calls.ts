@@ -1,6 +1,7 @@
 /** Calls that export into a directory. They name paths on this device, so phones get none of them. */
 import * as v from 'valibot';
 import type { FolderExport } from '../contract/index.ts';
+import { exportsReachable } from '../engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
 import { bucket, flag, hexId, noParams, optional, text } from '../formats/schemas.ts';
 import type { FolderExports } from './folder-exports.ts';
@@ -32,7 +33,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       reachable: flag,
     }),
     http: { method: 'POST', path: '/v1/exports', summary: 'Export one bucket or all into a directory' },
-    handle: (host, params) => host.folderExports.start({ engine: engineOf(host), files: host.session.files }, params),
+    handle: (host, params) => host.folderExports.start({ engine: engineOf(host), files: host.session.files }, { ...params, reachable: exportsReachable(engineOf(host), params.reachable) }),
   },
   folderExports: {
     needs: 'reader',

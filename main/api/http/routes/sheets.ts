@@ -1,5 +1,6 @@
 /** HTTP routes that import and export a bucket as a spreadsheet. */
 import { ApiError } from '../../../contract/api-error.ts';
+import { exportsReachable } from '../../../engine/access.ts';
 import { markStale } from '../../../engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
@@ -120,11 +121,12 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
       async handle(exchange, { bucket = '' }) {
         const { query, response } = exchange;
         const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
+        const engine = dispatch.engine();
         if (format === 'zip')
-          return inTurn(() => sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: reachable === true }));
+          return inTurn(() => sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }));
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, away } = await exportTable(dispatch.engine(), toBucket(bucket));
+        const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), { isHereEnough: exportsReachable(engine) });
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
         let next = await chunks.next();

@@ -1,5 +1,6 @@
 /** Export, import and watch over HTTP. */
 import { ApiError } from '../../../contract/api-error.ts';
+import { exportsReachable } from '../../../engine/access.ts';
 import { markStale } from '../../../engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
@@ -97,7 +98,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
           const { query, response } = exchange;
           const { bucket, format, reachable } = pick(query, EXPORT_QUERY);
           const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
-          const isReachable = reachable === true;
+          const isReachable = exportsReachable(dispatch.engine(), reachable);
           if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
           const lines = exportLines(dispatch.engine(), only, {
             isReachable,
