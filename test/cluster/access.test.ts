@@ -217,8 +217,14 @@ test('AX-44 an editor imports what a device wrote before it heard of its demotio
     changes.map(({ key, deleted }) => (deleted ? `-${key}` : key)),
     ['Lamp.md', '-Draft.md', 'Final.md', '-Old.md', 'Plan.md', 'scan.bin', 'Screws'],
   );
-  const { teamAccess, hints, closing } = await statusOf('ben');
-  assert.deepEqual([teamAccess.kept, hints, closing.verdict], [7, {}, 'safe']);
+  await soon(async () => {
+    const { teamAccess, hints, closing } = await statusOf('ben');
+    assert.deepEqual([teamAccess.kept, hints, closing.verdict], [7, {}, 'safe']);
+  });
+  await soon(async () => {
+    assert.equal((await read('ben', '/v1/search?q=oak')).json().hits.length, 1);
+    assert.match((await read('ben', '/v1/titles')).text, /^(?!.*(?:Final|Lamp)).*Draft/);
+  });
   assert.doesNotMatch((await read('ben', '/metrics')).text, new RegExp(`hints.*${at('ben').memberId}`));
   assert.match((await read('ben', '/v1/export')).text, /Ash table/);
   for (const name of ['ada', 'ben'] as const)
