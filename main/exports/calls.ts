@@ -33,7 +33,11 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       reachable: flag,
     }),
     http: { method: 'POST', path: '/v1/exports', summary: 'Export one bucket or all into a directory' },
-    handle: (host, params) => host.folderExports.start({ engine: engineOf(host), files: host.session.files }, { ...params, reachable: exportsReachable(engineOf(host), params.reachable) }),
+    handle: (host, params) =>
+      host.folderExports.start(
+        { engine: engineOf(host), files: host.session.files },
+        { ...params, reachable: exportsReachable(engineOf(host), params.reachable) },
+      ),
   },
   folderExports: {
     needs: 'reader',

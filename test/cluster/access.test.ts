@@ -6,7 +6,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import type { KeptChanges, MemberInfo, Status } from '../../main/contract/index.ts';
+import type { KeptChanges, MemberInfo, Sibling, Status } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { provideRelease } from '../provide/release.ts';
 import { LAUNCHER, removeDir, samePlace, soon, startMember, temporaryDir } from './member-harness.ts';
@@ -233,10 +233,7 @@ test('AX-44 an editor imports what a device wrote before it heard of its demotio
   const file = join(dir, 'kept.jsonl');
   await cli('ben', 'kept', '--file', file);
   await at('ben').stop();
-  assert.match(
-    await cli('ben', 'export', '--from', at('ben').dataDir),
-    /Ash table/,
-  );
+  assert.match(await cli('ben', 'export', '--from', at('ben').dataDir), /Ash table/);
   await start('ben');
   assert.equal(JSON.parse(await cli('ada', 'import', file, '--json')).failures, 0);
   assert.equal((await read('ada', `${NOTES}/keys/Plan.md`)).text, 'Ash table');
@@ -277,7 +274,10 @@ test('AX-46 a reader’s mirror keeps a save on disk, and stores it after a prom
 
   await cli('ada', 'access', 'cleo', 'admin');
   await settled({ ada: 'admin', cleo: 'admin' });
-  await soon(async () => assert.match((await at('ada').ask('GET', `${path}/history`)).text, /brass lamp/));
+  await soon(async () => {
+    const { siblings } = (await at('ada').ask('GET', path, { headers: { accept: 'application/json' } })).json();
+    assert.deepEqual(siblings.map(({ value }: Sibling) => value).toSorted(), ['brass lamp', 'steel lamp']);
+  });
   await send('cleo', `PUT ${NOTES}/keys/New.md?w=all`, 'new');
 });
 

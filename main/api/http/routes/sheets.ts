@@ -123,10 +123,14 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
         const engine = dispatch.engine();
         if (format === 'zip')
-          return inTurn(() => sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }));
+          return inTurn(() =>
+            sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }),
+          );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), { isHereEnough: exportsReachable(engine) });
+        const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), {
+          isHereEnough: exportsReachable(engine),
+        });
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
         let next = await chunks.next();
