@@ -42,7 +42,7 @@
   /** Closes a dialog that was open during a demotion. */
   $effect(() => {
     if (app.overlays.isForbidden) app.overlays.close();
-    if (app.isReader) untrack(() => app.moves.cancel());
+    if (app.isReader && app.moves.dialog !== null && app.moves.dialog.kind !== 'team') app.moves.cancel();
   });
 
   /** These dialogs are rarely opened, so they load lazily. */

@@ -144,6 +144,10 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     ],
   },
   {
+    reason: 'the windows of readers and administrators',
+    files: ['test/e2e/reader.test.ts', 'test/e2e/granting.test.ts'],
+  },
+  {
     reason: 'desktop integration beyond starting, merging and recovering from a crash',
     files: [
       'test/e2e/electron-desktop.test.ts',

@@ -35,9 +35,18 @@
 
 <Banner tone="warn" testid="unsaved-text">
   <Message parts={t.rich('unsaved')} />
-  {#snippet actions()}
+  <span class="answers">
     <Button data-testid="unsaved-copy" onclick={() => void copy()}>{t('copy')}</Button>
     <Button data-testid="unsaved-save" onclick={() => void save()}>{t('saveFile')}</Button>
     <Button variant="ghost" data-testid="unsaved-discard" onclick={onDiscard}>{t('discard')}</Button>
-  {/snippet}
+  </span>
 </Banner>
+
+<style>
+  .answers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    margin-top: var(--space-2);
+  }
+</style>

@@ -67,7 +67,7 @@
     {/if}
   </p>
   <div class="tools">
-    {#if entry.read !== null && !(app.isReader && entry.isNew)}
+    {#if entry.read !== null && !app.isReader}
       <CopiesBadge {entry} />
       <!-- Notes and forms show the content type in their source view. -->
       {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}

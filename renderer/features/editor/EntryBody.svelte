@@ -169,7 +169,7 @@
 
 <div class="value">
   {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
-  {#if isNote}
+  {#if isNote && !(app.isReader && note.isPage)}
     <div class="note-bar">
       {#await noteBar() then { default: NoteBar }}<NoteBar
           {entry}

@@ -120,9 +120,7 @@
 {/snippet}
 
 <div class="bar">
-  {#if note.isPage && app.isReader}
-    <p></p>
-  {:else if note.isPage}
+  {#if note.isPage}
     <div class="tools" role="toolbar" aria-label={t('formatBar')} data-testid="note-tools">
       {#if app.isPhone}<PhotoButton disabled={readOnly} onmousedown={keepFocus} onPhoto={take} />{/if}
       <select

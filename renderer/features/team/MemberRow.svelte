@@ -25,6 +25,7 @@
 
   const app = getApp();
 
+  const isAccessOn = $derived(app.status?.teamAccess.enabled === true);
   const writer = $derived(writerAt(member));
   const parts = $derived(writerParts(writer));
 
@@ -48,11 +49,11 @@
   </div>
   <div class="alive"><Liveness {member} /></div>
   {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
-  <div class="rest">
+  <div class={['rest', { wide: isAccessOn && app.isAdmin }]}>
     {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">
         {t('hintsQueued', { count: member.hintsFor })}
       </Badge>{/if}
-    {#if app.status?.teamAccess.enabled === true}<MemberAccess {member} />{/if}
+    {#if isAccessOn}<MemberAccess {member} />{/if}
     {#if !member.self && onRemove !== undefined}
       <Button
         variant="ghost"
@@ -114,6 +115,13 @@
     color: var(--warn);
     font-size: var(--size-s);
   }
+  /* Room for the menu of access, so that the rows' columns line up. */
+  @media (min-width: 60.0625rem) {
+    .wide {
+      min-width: 16rem;
+    }
+  }
+
   @media (max-width: 60rem) {
     li {
       grid-template-columns: auto minmax(8rem, 1fr) auto;

@@ -146,7 +146,7 @@
         <IconButton label={t('previousMonth')} onclick={() => (month = addMonths(month, -1))}>
           <ChevronLeft />
         </IconButton>
-        <Button onclick={() => void showToday()}>{t('today')}</Button>
+        <Button data-testid="calendar-today" onclick={() => void showToday()}>{t('today')}</Button>
         <IconButton label={t('nextMonth')} onclick={() => (month = addMonths(month, 1))}><ChevronRight /></IconButton>
       </div>
     </div>
