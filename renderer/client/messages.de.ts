@@ -35,7 +35,7 @@ export default {
     CHANGED_MEANWHILE: 'Es wurde inzwischen geändert oder verschoben.',
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
-      'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk sein.',
+      'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk oder über einen Vermittler erreichbar sein.',
     NEEDS_UPDATE: 'Aktualisieren Sie Ringleaf zuerst auf allen Geräten.',
     MDNS_OFF: 'Die Suche nach Geräten in der Nähe ist ausgeschaltet. Verwenden Sie eine Einladung.',
     CANNOT_LISTEN: 'Ringleaf kann unter dieser Adresse keine Verbindungen annehmen.',

@@ -31,7 +31,8 @@ export const t = translator('client', {
   KEY_EXISTS: 'This title is already taken.',
   CHANGED_MEANWHILE: 'It has been changed or moved since.',
   INVITE_USED: 'This invitation was used already. Ask for a new one.',
-  INVITER_UNREACHABLE: 'The inviting device is not reachable. It has to be on, and in the same network.',
+  INVITER_UNREACHABLE:
+    'The inviting device is not reachable. It has to be on, and in the same network or reachable through a relay.',
   NEEDS_UPDATE: 'Update Ringleaf on all devices first.',
   MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',
   CANNOT_LISTEN: 'Ringleaf cannot accept connections at this address.',

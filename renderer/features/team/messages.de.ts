@@ -202,7 +202,7 @@ export default {
     invite: 'Einladen',
     inviteTitle: 'In { $team } einladen',
     inviteText:
-      'Senden Sie diesen Link an eine Person im selben Netzwerk, in einer Nachricht, die nur sie lesen kann. Wer ihn hat, kann beitreten.',
+      'Senden Sie diesen Link an eine Person, in einer Nachricht, die nur sie lesen kann. Wer ihn hat, kann beitreten.',
     inviteReplaced: 'Wenn Sie ändern, was das Gerät darf, wird der Link ersetzt.',
     joinsWith: `{ $access ->
       [reader] Sie werden alles lesen, aber nichts ändern können.

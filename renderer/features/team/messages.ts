@@ -198,8 +198,7 @@ export const t = translator('team', {
 
   invite: 'Invite',
   inviteTitle: 'Invite to { $team }',
-  inviteText:
-    'Send this link to one teammate on the same network, in a message that only they can read. Whoever has it can join.',
+  inviteText: 'Send this link to one teammate, in a message that only they can read. Whoever has it can join.',
   inviteReplaced: 'Changing what the device may do replaces the link.',
   joinsWith: `{ $access ->
     [reader] You will be able to read everything, but not change it.
