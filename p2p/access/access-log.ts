@@ -109,9 +109,12 @@ export class AccessLog {
 
   /** Signs a statement that follows all known ones. It takes effect once passed to `offer`. */
   sign(claim: Claim): Statement {
-    const own = this.#signed.get(this.#signer.member)?.at(-1)?.id ?? [];
+    // A store that was restored, or that lost power, may have signed several statements that do not follow each other.
+    const signed = this.#signed.get(this.#signer.member) ?? [];
+    const followed = new Set(signed.flatMap(({ parents }) => parents));
+    const own = signed.map(({ id }) => id).filter((id) => !followed.has(id));
     const known = claim.kind === 'confirm' ? [claim.of] : this.#heads();
-    return signStatement(this.#team, this.#signer, [...new Set([own, known].flat())].slice(0, PARENTS_MAX), claim);
+    return signStatement(this.#team, this.#signer, [...new Set(claim.kind === 'confirm' ? [...known, ...own] : [...own, ...known])].slice(0, PARENTS_MAX), claim);
   }
 
   /**

@@ -19,6 +19,8 @@ export interface DurableChange {
   readonly isCurrent: () => boolean;
   /** Applies and publishes the change. */
   readonly apply: () => void;
+  /** Called instead of `apply` if the disk refuses the row. */
+  readonly failed?: () => void;
 }
 
 /** `refusal` is `undefined` if the change was applied or `make` produced none. */
@@ -69,8 +71,10 @@ export class DurableChanges {
       return;
     }
     this.#kernel.commit([{ kind: 'meta', name: fact.row, bytes: fact.bytes }], (result) => {
-      if (!result.ok) end({ kind: 'read-only', message: result.message });
-      else if (fact.isCurrent()) {
+      if (!result.ok) {
+ fact.failed?.();
+ end({ kind: 'read-only', message: result.message });
+} else if (fact.isCurrent()) {
         fact.apply();
         end(undefined);
       } else if (attempt < TRIES_MAX) this.#run(make, attempt + 1, end);

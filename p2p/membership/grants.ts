@@ -36,6 +36,8 @@ export class Grants {
   readonly #parts: GrantParts;
   /** Devices admitted while access is off, whose records may not have arrived yet. */
   readonly #arriving = new Set<MemberId>();
+  /** True while a statement is signed and not yet in the log. */
+  #isSigning = false;
 
   constructor(kernel: Kernel, team: TeamState, parts: GrantParts) {
     this.#kernel = kernel;
@@ -62,7 +64,7 @@ export class Grants {
     if (first === undefined) return;
     this.#keep(added);
     // The statuses still date from before this log, so they show which members were admitted apart.
-    if (!wasOn && !added.some(({ by }) => by === this.#team.self)) {
+    if (!wasOn && !this.#isSigning && !added.some(({ by }) => by === this.#team.self)) {
       const known = new Set([...roster.members(), ...this.#arriving]);
       const members = [...known].filter((member) => access.standing(member) === undefined).slice(0, NAMED_MAX);
       if (access.standing(this.#team.self)?.isEarlier === true) this.#sign({ kind: 'confirm', of: first.id, members });
@@ -81,10 +83,13 @@ export class Grants {
       if (access.standing(member) === undefined) this.#sign({ kind: 'grant', member, access: 'editor', force: false });
   }
 
-  /** Confirms the statement that set this member's access, unless it has done so. */
+  /**
+   * Confirms the statement that set this member's access, unless it has done so. The confirmation waits for this
+   * member's statement that is being stored, because peers refuse one that it does not follow.
+   */
   confirm(): void {
     const statement = this.#team.access.unconfirmed(this.#team.self);
-    if (statement === undefined) return;
+    if (statement === undefined || this.#isSigning) return;
     this.#sign({ kind: 'confirm', of: statement.id, members: [] });
     this.#kernel.notify(() => ({ kind: 'members' }));
   }
@@ -124,12 +129,18 @@ export class Grants {
         return undefined;
       }
       const statement = access.sign(claim);
+      this.#isSigning = true;
       return {
         row: `${STATEMENT_ROW}${statement.id}`,
         bytes: encodeStatement(statement),
         // Statements never replace each other. One that a peer's overtook is concurrent with it.
         isCurrent: () => true,
+        failed: () => {
+          this.#isSigning = false;
+          this.settle();
+        },
         apply: () => {
+          this.#isSigning = false;
           access.offer([statement]);
           this.#parts.changed();
           this.#announce();
