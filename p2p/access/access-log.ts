@@ -114,7 +114,12 @@ export class AccessLog {
     const followed = new Set(signed.flatMap(({ parents }) => parents));
     const own = signed.map(({ id }) => id).filter((id) => !followed.has(id));
     const known = claim.kind === 'confirm' ? [claim.of] : this.#heads();
-    return signStatement(this.#team, this.#signer, [...new Set(claim.kind === 'confirm' ? [...known, ...own] : [...own, ...known])].slice(0, PARENTS_MAX), claim);
+    return signStatement(
+      this.#team,
+      this.#signer,
+      [...new Set(claim.kind === 'confirm' ? [...known, ...own] : [...own, ...known])].slice(0, PARENTS_MAX),
+      claim,
+    );
   }
 
   /**

@@ -72,9 +72,9 @@ export class DurableChanges {
     }
     this.#kernel.commit([{ kind: 'meta', name: fact.row, bytes: fact.bytes }], (result) => {
       if (!result.ok) {
- fact.failed?.();
- end({ kind: 'read-only', message: result.message });
-} else if (fact.isCurrent()) {
+        fact.failed?.();
+        end({ kind: 'read-only', message: result.message });
+      } else if (fact.isCurrent()) {
         fact.apply();
         end(undefined);
       } else if (attempt < TRIES_MAX) this.#run(make, attempt + 1, end);

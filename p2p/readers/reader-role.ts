@@ -48,6 +48,8 @@ interface Stored {
   readonly isCopyOnly: boolean;
   readonly hasCopy: boolean;
   readonly keeps: Keeps;
+  /** The team's `minEpoch` at the demotion or the last alignment. */
+  readonly alignedAt: number;
 }
 
 /** Work that takes several passes. It begins again when its `name` changes. */
@@ -68,7 +70,7 @@ export class ReaderRole {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #parts: ReaderParts;
-  #stored: Stored = { demotion: '', isCopyOnly: false, hasCopy: false, keeps: 'none' };
+  #stored: Stored = { demotion: '', isCopyOnly: false, hasCopy: false, keeps: 'none', alignedAt: 0 };
   #isUnsaved = false;
   #task: Task | undefined;
   /** The owners to compare with in the next round. */
@@ -103,7 +105,8 @@ export class ReaderRole {
     if (isNews && departed === undefined) {
       const { isCopyOnly } = this.#stored;
       const keeps = this.#newMs === this.#kernel.now.nowMs ? 'none' : 'all';
-      this.#save(isCopyOnly ? { demotion } : { demotion, isCopyOnly: true, hasCopy: false, keeps });
+      const alignedAt = this.#fencing.epoch.minEpoch;
+      this.#save(isCopyOnly ? { demotion } : { demotion, isCopyOnly: true, hasCopy: false, keeps, alignedAt });
       this.#promotedMs = undefined;
     }
     if (this.#stored.isCopyOnly) this.#parts.members.rejoin();
@@ -182,9 +185,16 @@ export class ReaderRole {
     this.#parts.promoted();
   }
 
+  /**
+   * Whether the team has collected tombstones without this store. The read epoch alone does not tell: a vote that failed
+   * may have raised it above the team's, which then uses the same numbers again.
+   */
   get #isBehind(): boolean {
     const { teamMinEpoch, readEpoch } = this.#fencing.epoch;
-    return teamMinEpoch > readEpoch;
+    const { keeps, alignedAt } = this.#stored;
+    // Nothing is collected between a demotion and the end of its handover.
+    const mayHaveMissed = keeps !== 'all' || this.#team.access.standing(this.#team.self)?.isForced === true;
+    return teamMinEpoch > readEpoch || (mayHaveMissed && teamMinEpoch > alignedAt);
   }
 
   #round(done: () => void): void {
@@ -206,13 +216,9 @@ export class ReaderRole {
     const { access, self } = this.#team;
     const { epoch } = this.#fencing;
     const { demotion, hasCopy, isCopyOnly } = this.#stored;
-    const kind = this.#isBehind
-      ? 'align'
-      : access.isHandingOver(self)
-        ? 'hand-over'
-        : this.#isUnaligned
-          ? 'align'
-          : 'follow';
+    // After a promotion, the writes that the team lacks spread by themselves, so none has to be kept.
+    const hasToKeep = this.#isUnaligned && access.isReader(self);
+    const kind = this.#isBehind ? 'align' : access.isHandingOver(self) ? 'hand-over' : hasToKeep ? 'align' : 'follow';
     if (!isCopyOnly || (kind === 'follow' && hasCopy)) return undefined;
     const name = [kind, demotion, epoch.teamMinEpoch, toHex(this.#team.placementHash())].join();
     if (this.#task?.name === name) return this.#task;
@@ -277,7 +283,8 @@ export class ReaderRole {
       this.#parts.members.grants.confirm();
       return done();
     }
-    this.#save({ hasCopy: true, keeps: 'none' });
+    const alignedAt = task.kind === 'align' ? Math.max(task.epoch, this.#stored.alignedAt) : this.#stored.alignedAt;
+    this.#save({ hasCopy: true, keeps: 'none', alignedAt });
     if (task.epoch > epoch.readEpoch) epoch.raise(Math.max(task.epoch, epoch.highest), done);
     else done();
   }
@@ -297,10 +304,10 @@ export class ReaderRole {
   }
 
   #persist(): void {
-    const { demotion, isCopyOnly, hasCopy, keeps } = this.#stored;
+    const { demotion, isCopyOnly, hasCopy, keeps, alignedAt } = this.#stored;
     const bytes = new ByteWriter().text(demotion).u8(Number(isCopyOnly)).u8(Number(hasCopy)).u8(KEEPS.indexOf(keeps));
     this.#isUnsaved = false;
-    this.#kernel.commit([{ kind: 'meta', name: READER_ROW, bytes: bytes.finish() }], ({ ok }) => {
+    this.#kernel.commit([{ kind: 'meta', name: READER_ROW, bytes: bytes.varint(alignedAt).finish() }], ({ ok }) => {
       this.#isUnsaved ||= !ok;
     });
   }
@@ -317,5 +324,11 @@ function finishedOf({ kind, done }: Task, { n }: Scope, peer: MemberId): Set<Par
 function decodeStored(bytes: Uint8Array): Stored {
   const reader = new ByteReader(bytes);
   const demotion = reader.text(64);
-  return { demotion, isCopyOnly: reader.flag(), hasCopy: reader.flag(), keeps: KEEPS[reader.u8()] ?? 'all' };
+  return {
+    demotion,
+    isCopyOnly: reader.flag(),
+    hasCopy: reader.flag(),
+    keeps: KEEPS[reader.u8()] ?? 'all',
+    alignedAt: reader.varint(),
+  };
 }

@@ -285,4 +285,19 @@ export const REGRESSIONS: readonly Regression[] = [
   { seed: 217, more: { access: true }, found: "AX-106: an owner's damaged record blocked a handover forever" },
   { seed: 235, more: { access: true }, found: 'AX-112: a reader began to read its own copy only after the timeout' },
   { seed: 300, more: { access: true }, found: 'AX-112: a promoted reader kept a damaged record of a collected key' },
+  {
+    seed: 532,
+    more: { access: true },
+    found: "AX-106: a confirmation ignored its signer's earlier one, and was refused",
+  },
+  {
+    seed: 756,
+    more: { access: true },
+    found: 'AX-110: a reader whose epoch was ahead of the team missed a collection',
+  },
+  {
+    seed: 771,
+    more: { access: true },
+    found: "AX-106: a device that was promoted during its handover kept others' writes",
+  },
 ];

@@ -24,12 +24,15 @@ export function watchDenied(
   r?: QuorumSpec,
 ): (ref: KeyRef, shown: ReadonlySet<string>) => void {
   const { boots } = member;
+  const access = member.team?.access.digest;
   // Skip keys whose block a disk loses during the request: the write may be present before and after, but not in
   // between.
   const losses = new Map(refs.map((ref) => [ref.id, lossesOf(sim, ref)]));
   const before = new Map(refs.map((ref) => [ref.id, lastingWrites(sim, history, member, ref)]));
   return (ref, shown) => {
     if (member.boots !== boots || lossesOf(sim, ref) !== losses.get(ref.id) || isForOne(member, ref, r)) return;
+    // A request that began before a demotion has chosen its replicas from the earlier ring.
+    if (member.team?.access.digest !== access) return;
     const seen = history.seenByWrites(ref);
     const lasting = lastingWrites(sim, history, member, ref);
     const denied = before
