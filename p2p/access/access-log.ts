@@ -39,7 +39,7 @@ export class AccessLog {
   readonly #team: string;
   readonly #signer: Signer;
   readonly #members: Members;
-  readonly #graph = new StatementGraph();
+  #graph = new StatementGraph();
   /** Each signer's statements, in the order of their arrival. */
   readonly #signed = new Map<MemberId, Statement[]>();
   #standings: Standings = new Map();
@@ -143,8 +143,37 @@ export class AccessLog {
       // The new statements may authorize the signers of those that are left.
       if (added.length > before) this.resolve();
     }
-    if (added.length > 0) this.digest = { hash: sha256(utf8Encode(this.#ids().sort().join())) };
+    if (added.length > 0) this.#updateDigest();
     return added;
+  }
+
+  /**
+   * Takes back this member's statements that a peer lacks and will refuse, because a copy of this data folder has signed
+   * a confirmation concurrently. Returns them. One that another member has built on stays.
+   * @param theirs The peer's statements.
+   */
+  withdraw(theirs: readonly Statement[]): readonly Statement[] {
+    const self = this.#signer.member;
+    const shared = new Set(theirs.map(({ id }) => id));
+    const isRefused = (statement: Statement): boolean =>
+      statement.by === self &&
+      statement.kind !== 'confirm' &&
+      !shared.has(statement.id) &&
+      this.#confirmations(self).some(
+        (own) => !this.#graph.precedes(own, statement) && !this.#graph.precedes(statement, own),
+      );
+    const all = this.statements();
+    const ids = new Set<string>();
+    for (const statement of all)
+      if (statement.parents.some((parent) => ids.has(parent)) || isRefused(statement)) ids.add(statement.id);
+    const withdrawn = all.filter(({ id }) => ids.has(id));
+    if (withdrawn.length === 0 || withdrawn.some(({ by }) => by !== self)) return [];
+    this.#graph = new StatementGraph();
+    this.#signed.clear();
+    for (const statement of all) if (!ids.has(statement.id)) this.#add(statement);
+    this.resolve();
+    this.#updateDigest();
+    return withdrawn;
   }
 
   /** Derives everybody's access again. Call when seniority may have changed. */
@@ -230,8 +259,9 @@ export class AccessLog {
       .map(({ id }) => id);
   }
 
-  #ids(): string[] {
-    return this.statements().map(({ id }) => id);
+  #updateDigest(): void {
+    const ids = this.statements().map(({ id }) => id);
+    this.digest = { hash: sha256(utf8Encode(ids.sort().join())) };
   }
 }
 

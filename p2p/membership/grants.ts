@@ -63,6 +63,8 @@ export class Grants {
     const [first] = added;
     if (first === undefined) return;
     this.#keep(added);
+    if (added.some(({ kind, by }) => kind === 'confirm' && by === this.#team.self))
+      for (const { id } of access.withdraw(statements)) this.#parts.persister.keep(`${STATEMENT_ROW}${id}`, undefined);
     // The statuses still date from before this log, so they show which members were admitted apart.
     if (!wasOn && !this.#isSigning && !added.some(({ by }) => by === this.#team.self)) {
       const known = new Set([...roster.members(), ...this.#arriving]);

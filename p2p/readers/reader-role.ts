@@ -228,9 +228,13 @@ export class ReaderRole {
     return this.#task;
   }
 
-  /** An owner that has just returned lacks recent keys, which an alignment would drop until the next comparison. */
+  /**
+   * An owner that has just returned lacks recent keys, which an alignment would drop until the next comparison. A
+   * promoted device need not wait, because it fetches its partitions next.
+   */
   #mayServe({ kind }: Task, peer: MemberId): boolean {
-    return kind !== 'align' || this.#isUnaligned || this.#parts.isSettled(peer);
+    const { access, self } = this.#team;
+    return kind !== 'align' || this.#isUnaligned || !access.isReader(self) || this.#parts.isSettled(peer);
   }
 
   /** The owners that have just connected, and at each interval those of the whole ring. */

@@ -291,6 +291,11 @@ export const REGRESSIONS: readonly Regression[] = [
     found: "AX-106: a confirmation ignored its signer's earlier one, and was refused",
   },
   {
+    seed: 630,
+    more: { access: true },
+    found: 'AX-108: a member took itself for an administrator by a statement that all refused',
+  },
+  {
     seed: 756,
     more: { access: true },
     found: 'AX-110: a reader whose epoch was ahead of the team missed a collection',
