@@ -202,7 +202,9 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
       todo: [t.phrase('mdnsSilentTodo')],
     });
   }
-  if (isSilent || !isIsolated) return [];
+  // Answers from before the last contact may come from a network that this device has left.
+  const isOutdated = others.some(({ lastHeardMs }) => lastHeardMs !== null && lastHeardMs < (mdns.lastAgoMs ?? 0));
+  if (isSilent || isOutdated || !isIsolated) return [];
   return finding('heard-not-connected', 'warning', 'firewall', {
     title: t.phrase('discoveredOnly'),
     seen: [t.phrase('discoveredOnlySeen', { count: mdns.heard })],

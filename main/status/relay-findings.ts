@@ -36,11 +36,9 @@ export function hasRelay({ relaying }: NetworkFacts): boolean {
   return relaying !== undefined && (relaying.own.enabled || relaying.relays.some(isHeld));
 }
 
-/** Whether the team has a relay that this member would use to reach `member`, instead of its own addresses. */
+/** Whether `member` is in another network of a team that has a relay. The relay's findings then explain its absence. */
 export function needsRelay({ facts, network }: RelaySituation, member: MemberFact): boolean {
-  const relays = network.relaying?.relays ?? [];
-  if (relays.length === 0 || relays.some((relay) => relay.member === member.memberId)) return false;
-  return isOutsideSubnets(member.addresses, facts.interfaces);
+  return (network.relaying?.relays.length ?? 0) > 0 && isOutsideSubnets(member.addresses, facts.interfaces);
 }
 
 function ownRelay({ facts, network }: RelaySituation, { own }: RelayFacts): readonly Finding[] {

@@ -42,7 +42,8 @@ export default {
     relayAddressHint:
       'Name oder IP-Adresse des Routers im Internet. Ergänzen Sie :PORT, wenn er außen einen anderen Port nutzt.',
     relayAddressSaved: 'Die öffentliche Adresse ist gespeichert.',
-    relayNoAddress: 'Ohne öffentliche Adresse finden Geräte zu Hause dieses Gerät nicht.',
+    relayNoAddress:
+      'Es ist keine öffentliche Adresse eingetragen. Hinter einem Router finden Geräte zu Hause dieses Gerät nur damit.',
     relayCircuits: `{ $count ->
       [0] Zurzeit läuft keine Verbindung über dieses Gerät.
       [one] Zurzeit läuft eine Verbindung über dieses Gerät.

@@ -39,7 +39,7 @@ export const t = translator('settings', {
   relayAddressExample: 'office.example.org',
   relayAddressHint: 'The name or IP address of the router on the internet. Add :PORT if it uses another port outside.',
   relayAddressSaved: 'The public address is saved.',
-  relayNoAddress: 'Without a public address, devices at home cannot find this one.',
+  relayNoAddress: 'No public address is entered. Behind a router, devices at home need it to find this one.',
   relayCircuits: `{ $count ->
     [0] No connection runs through this device now.
     [one] One connection runs through this device now.

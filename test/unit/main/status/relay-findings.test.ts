@@ -22,9 +22,9 @@ test('RL-7 a relay that is not reached is named, with or without a public addres
   const atHome = (...addresses: string[]) => apart(['ben', 'cleo'], 'timed-out', { addresses }, network);
   assert.deepEqual(found(atHome(IN_OFFICE)), ['warning relay-no-address']);
   assert.deepEqual(found(atHome(PUBLIC, IN_OFFICE)), ['warning relay-unreachable']);
-  assert.doesNotMatch(
-    JSON.stringify(diagnose(atHome(PUBLIC, IN_OFFICE)).filter(({ id }) => id.startsWith('dial-'))),
-    /CLEO/,
+  assert.deepEqual(
+    found(atHome(PUBLIC, IN_OFFICE), 'firewall').filter((one) => one.includes('dial-')),
+    [],
   );
 });
 
@@ -44,4 +44,9 @@ test('RL-7 with a working relay, a member that is off is only away', () => {
     findings.map(({ id }) => id),
     ['all-well', 'away'],
   );
+});
+
+test('RL-7 mDNS answers from before leaving the office blame no firewall', () => {
+  const mdns = { on: true, heard: 2, lastAgoMs: 20_000, deafOn: [] };
+  assert.deepEqual(found(apart(['ben', 'cleo'], 'refused', { lastHeardMs: 15_000 }, { mdns }), 'firewall'), []);
 });
