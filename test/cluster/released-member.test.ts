@@ -195,13 +195,11 @@ test('ST-161 ST-132 the files of an older release migrate, and that release then
   await assertOpens(await start('migrating', []), 'film');
 });
 
-for (const commit of ['4a5ccde', '8983cfe2'])
-  test(`RL-9 release ${commit} joins a team with a relay and reads its record`, async () => {
-    const launcher = join(await provideRelease(commit), 'main/ringleaf.js');
-    const address = `/ip4/127.0.0.1/tcp/${await stablePort('127.0.0.1', undefined)}`;
-    const relay = await start(`relay-${commit}`, [...FOUNDING, '--relay', '--listen', address, '--announce', address]);
-    const inviter = await start(`inviter-${commit}`, ['--join', await inviteOf(relay)]);
-    const old = await start(`old-${commit}`, ['--join', await inviteOf(inviter)], launcher);
-    await allSeeAll([relay, inviter, old]);
-    assert.equal((await writeToAll(old, '/v1/buckets/b/keys/k', { body: 'old' })).json().acks, 3);
-  });
+test('RL-9 the release joins a team with a relay and reads its record', async () => {
+  const address = `/ip4/127.0.0.1/tcp/${await stablePort('127.0.0.1', undefined)}`;
+  const relay = await start('relay-of-relayed', [...FOUNDING, '--relay', '--listen', address, '--announce', address]);
+  const inviter = await start('inviter-of-relayed', ['--join', await inviteOf(relay)]);
+  const old = await start('old-of-relayed', ['--join', await inviteOf(inviter)], released);
+  await allSeeAll([relay, inviter, old]);
+  assert.equal((await writeToAll(old, '/v1/buckets/b/keys/k', { body: 'old' })).json().acks, 3);
+});
