@@ -53,6 +53,8 @@ interface State {
 function stateOf(sim: Simulator, { node }: SimMember, bucket: BucketName | undefined): State | undefined {
   if (node === undefined || bucket === undefined || node.core.team.departed !== undefined || sim.clones.size > 0)
     return undefined;
+  // A reader's copy covers the partitions whose owners are down.
+  if (node.core.team.hasCopy) return undefined;
   const { placement, buckets } = node.core.team;
   const gone = [...sim.members]
     .filter(([, { isRunning }]) => !isRunning)
