@@ -68,7 +68,7 @@ async function grant(access: Access): Promise<void> {
 /** The test ids, or else the labels, of all controls that a reader may use on the screens of the team's content. */
 const READING = new Set(
   [
-    'key-search bucket-menu  toggle-wide toggle-side-panel open-history hide-done',
+    'key-search bucket-menu toggle-wide toggle-side-panel open-history hide-done',
     'view-form view-source save-file find-words history-source chosen-all chosen-clear choose-several sort-title sort-changed',
     'menu-open menu-favourite menu-copy-link menu-copies menu-choose menu-open-trash menu-open-mirror menu-bucket-settings',
     'open-export save-csv save-xlsx open-trash open-mirror bucket-settings reader-dismiss',

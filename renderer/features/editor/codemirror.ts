@@ -368,5 +368,7 @@ const theme = EditorView.theme({
   },
   '.cm-fault': { background: 'var(--danger-soft)', borderBottom: '2px solid var(--danger)' },
   '.cm-content[contenteditable=false] .cm-placeholder': { display: 'none !important' },
+  // CodeMirror's default would put the find bar above drawers.
+  '.cm-panels': { zIndex: '1' },
   '.cm-placeholder': { color: 'var(--text-faint)' },
 });

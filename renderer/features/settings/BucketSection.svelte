@@ -35,7 +35,10 @@
   const machines = $derived(
     new Set(
       app.members
-        .filter(({ status, weight }) => (status === 'up' || status === 'joining') && weight > 0)
+        .filter(
+          ({ status, weight, access }) =>
+            (status === 'up' || status === 'joining') && weight > 0 && access !== 'reader',
+        )
         .map(({ machine }) => machine),
     ).size,
   );
@@ -71,7 +74,7 @@
       testid="settings-retry"
     />
   {:else}
-    <form {onsubmit} aria-labelledby="settings-bucket">
+    <form class={{ fixed: !app.isAdmin }} {onsubmit} aria-labelledby="settings-bucket">
       {#if app.isAdmin}
         <BucketFields {form} draft={form.draft} />
       {/if}
@@ -108,7 +111,7 @@
           </Button>
         </footer>
       {:else}
-        <p class="quiet" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p>
+        <footer><p class="quiet" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p></footer>
       {/if}
     </form>
     <FolderFiles {bucket} />
@@ -209,5 +212,9 @@
       border-left: 0;
       border-radius: 0;
     }
+  }
+
+  .fixed {
+    display: block;
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { getApp } from '../../../context/app.svelte.ts';
   import type { FormPlace } from '../../forms/places.ts';
   import type { Entry } from '../entry.svelte.ts';
   import type { Form } from '../form.svelte.ts';
@@ -13,6 +14,8 @@
     entry: Entry;
   }
   let { form, entry }: Props = $props();
+
+  const app = getApp();
   const bucket = $derived(entry.bucket);
   let area = $state<HTMLElement>();
   let cursor = $state.raw<Cursor | null>(null);
@@ -93,7 +96,7 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   bind:this={area}
-  class="area"
+  class={['area', { viewer: app.isReader }]}
   data-testid="form"
   {onkeydown}
   {onbeforeinput}
@@ -128,5 +131,12 @@
     .page {
       padding: var(--space-3) var(--space-2) var(--space-8);
     }
+  }
+
+  /* A reader's values do not look like inputs. */
+  .area.viewer .page :global(:is(input[type='text'], textarea, [role='combobox'])) {
+    border-color: transparent;
+    background: none;
+    text-align: start;
   }
 </style>
