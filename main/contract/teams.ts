@@ -103,7 +103,7 @@ export interface TeamCopy {
   readonly removed: number;
   /** The files that a move has copied and left here, because other keys may link to them. */
   readonly shared: number;
-  /** After an undo: the keys that stay in the other team, because they changed there. */
+  /** After an undo: the keys that stay in the other team, because they changed there or this team lacks them. */
   readonly kept: number;
   /** The first 100 keys that were not copied, or not deleted. `failed` counts all of them. */
   readonly failures: readonly ImportFailure[];

@@ -8,7 +8,7 @@
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { ApiError, errorWithPhrase, fromDiskError } from '../contract/api-error.ts';
-import type { FileImport, FileImportState } from '../contract/index.ts';
+import type { FileImport, FileImportState, KeyName } from '../contract/index.ts';
 import { t } from '../shared/messages/imports.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import { Journal } from './journal.ts';
@@ -130,12 +130,13 @@ export class ImportJob {
     });
   }
 
-  undo(): void {
+  /** @param keeps Keys that are not reverted. */
+  undo(keeps?: readonly KeyName[]): void {
     const { state, failed, written } = this.info;
     if (state === 'undoing' || (state === 'undone' && failed === 0)) return;
     this.#expect(this.#hasBegun ? ['done', 'stopped', 'failed', 'undone'] : []);
     const { error: _, ...info } = this.info;
-    this.#record = { ...this.#record, info };
+    this.#record = { ...this.#record, info, ...(keeps && { keeps }) };
     this.#start({ state: 'undoing', done: 0, total: written, failures: [], failed: 0 }, async (signal) => {
       // This comes first, because it frees room on a full disk.
       await this.dropScratch();
@@ -245,6 +246,7 @@ export class ImportJob {
   async #revert(signal: AbortSignal): Promise<void> {
     await undoImport({
       ...this.#pass(signal),
+      keeps: this.#record.keeps ?? [],
       onTally: ({ done, failures, failed, kept = 0 }) =>
         this.#set({ done, total: Math.max(done, this.info.total), failures, failed, kept }),
     });

@@ -1,7 +1,7 @@
 /** The saved state of an import that has begun to write. */
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { FileImport } from '../contract/index.ts';
+import type { FileImport, KeyName } from '../contract/index.ts';
 import { syncFolder, writeDurably } from '../disk/durable.ts';
 
 export interface ImportRecord {
@@ -14,6 +14,8 @@ export interface ImportRecord {
   readonly makesFolders: boolean;
   /** A copy from another team of this device. It overwrites nothing, and that team lists it. */
   readonly isCopy?: true;
+  /** The keys that the latest undo must leave, because the source of the copy no longer has them. */
+  readonly keeps?: readonly KeyName[];
   readonly info: FileImport;
 }
 

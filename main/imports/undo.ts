@@ -1,4 +1,5 @@
 /** Reverts the writes in an import's journal. A key is reverted only while it has exactly the imported value. */
+import type { KeyName } from '../contract/index.ts';
 import { createYielder } from '../engine/backoff.ts';
 import { UNSIZED_KEYS } from '../engine/groups.ts';
 import type { BulkAccess } from '../engine/offline-fallback.ts';
@@ -10,10 +11,11 @@ import { undeclareTable } from './tables.ts';
 import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
 
 /** Can be repeated. @throws the signal's reason, or an ApiError that concerns all keys. */
-export async function undoImport(pass: Pass): Promise<void> {
+export async function undoImport(pass: Pass & { readonly keeps?: readonly KeyName[] }): Promise<void> {
   const { team, journal, signal, onTally } = pass;
   const keys = keysOf(pass);
   const writeId = writeIdOf(pass.id, 'undo');
+  const keeps = new Set(pass.keeps?.map(idOf));
   const giveWay = createYielder();
   const further = await furtherVersions(journal);
   let tally: Tally = { ...NO_TALLY, kept: 0 };
@@ -23,7 +25,8 @@ export async function undoImport(pass: Pass): Promise<void> {
     // The key's first entry reverts all its versions.
     if (versions?.isTaken === true) return 'reverted';
     if (versions !== undefined) versions.isTaken = true;
-    return revert(keys, entry, { further: versions?.hashes ?? [], writeId }).catch((error: unknown) => ({
+    const options = { further: versions?.hashes ?? [], writeId, isKept: keeps.has(idOf(entry)) };
+    return revert(keys, entry, options).catch((error: unknown) => ({
       key: entry.key,
       error,
     }));
@@ -52,7 +55,7 @@ async function furtherVersions(journal: Journal): Promise<Map<string, { hashes: 
 async function revert(
   keys: BulkAccess,
   entry: WriteEntry,
-  { further, writeId }: { readonly further: readonly string[]; readonly writeId: string },
+  { further, writeId, isKept }: { readonly further: readonly string[]; readonly writeId: string; readonly isKept: boolean },
 ): Promise<Result> {
   const { bucket, key, hash, dots, before } = entry;
   const { siblings, context } = await keys.read({ bucket, key });
@@ -64,7 +67,7 @@ async function revert(
   // The write was never made, or an earlier undo has reverted it.
   if (dotsOf(siblings) === dots || (before === undefined ? isGone : holdsOnly([hashOfVersion(earlier)])))
     return 'reverted';
-  if (!holdsOnly([hash, ...further, ...(entry.isSibling === true ? [hashOfVersion(earlier)] : [])])) return 'kept';
+  if (isKept || !holdsOnly([hash, ...further, ...(entry.isSibling === true ? [hashOfVersion(earlier)] : [])])) return 'kept';
   await keys.write({ bucket, key, context, writeId, ...earlier });
   return 'reverted';
 }

@@ -16,7 +16,7 @@ import { isRunning as isImporting } from '../imports/report.ts';
 import type { Failure } from '../imports/tally.ts';
 import { t } from '../shared/messages/teams.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
-import { removeCopied, restoreRemoved, type Removal } from './removal.ts';
+import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
 import { Selection, targetOf, type CopiedKey, type Selected } from './selection.ts';
 
 export interface CopyRecord {
@@ -171,7 +171,7 @@ export class CopyJob {
     const imported = await this.#follow(job, signal);
     if (this.info.move) {
       const source = await this.#source();
-      const { selected, copied } = JSON.parse(await readFile(join(this.#folder, KEYS_FILE), 'utf8')) as SavedKeys;
+      const { selected, copied } = await this.#savedKeys();
       await this.#save({ state: 'removing', done: 0, total: copied.length, removed: 0, shared: 0 });
       const [failed, keys] = [new Set(imported.failures.map(({ key }) => key)), new Set(selected.keys)];
       const isSelected = ({ bucket, key }: KeyName): boolean =>
@@ -184,6 +184,7 @@ export class CopyJob {
           // The import names only its first failures.
           hasFailed: ({ key }) => failed.has(key) || imported.failed > imported.failures.length,
           isSelected,
+          isNamed: ({ bucket, key }) => bucket === selected.bucket && keys.has(key),
           journal: join(this.#folder, JOURNAL_FILE),
           signal,
           onResults: (results) => this.#count(results),
@@ -196,11 +197,13 @@ export class CopyJob {
 
   /** The source is restored first, so that a failure leaves the keys in both teams. */
   async #revert(signal: AbortSignal): Promise<void> {
-    await restoreRemoved(await this.#source(), join(this.#folder, JOURNAL_FILE), signal);
+    const source = await this.#source();
+    const taken = await restoreRemoved(source, join(this.#folder, JOURNAL_FILE), signal);
     this.#set({ removed: 0 });
-    const { job } = await this.#import();
+    const { target, job } = await this.#import();
     await job.stop();
-    job.undo();
+    const { selected, copied } = await this.#savedKeys();
+    job.undo(await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, taken));
     const { failures, failed, kept = 0 } = await this.#follow(job, signal);
     await this.#save({ state: failed === 0 ? 'undone' : 'failed', failures, failed, kept });
   }
@@ -236,6 +239,10 @@ export class CopyJob {
       shared: shared + count('shared'),
       ...added(this.info, failures),
     });
+  }
+
+  async #savedKeys(): Promise<SavedKeys> {
+    return JSON.parse(await readFile(join(this.#folder, KEYS_FILE), 'utf8')) as SavedKeys;
   }
 
   async #import(): Promise<{ readonly target: CopyTeam; readonly job: ImportJob }> {

@@ -11,6 +11,7 @@ import type { KeyName } from '../contract/index.ts';
 import { isMissing } from '../disk/local-file.ts';
 import { inBatches } from '../engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
+import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../formats/manifest.ts';
 import { linesOf } from '../imports/plan.ts';
 import { isSameContent } from '../imports/same-content.ts';
@@ -18,7 +19,7 @@ import { streamed } from '../imports/sources/entry.ts';
 import type { Failure } from '../imports/tally.ts';
 import { undelete } from '../jobs/key-steps.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
-import { isLive } from '../moves/writes.ts';
+import { isDeparture, isLive } from '../moves/writes.ts';
 import { idOf } from '../shared/links/resolve.ts';
 import { t } from '../shared/messages/teams.ts';
 import type { CopyTeam } from './ports.ts';
@@ -35,6 +36,8 @@ export interface RemovalInit {
   readonly hasFailed: (name: KeyName) => boolean;
   /** Whether the user selected this key. */
   readonly isSelected: (name: KeyName) => boolean;
+  /** Whether the user selected this key by its own name, and not as part of a folder. */
+  readonly isNamed: (name: KeyName) => boolean;
   /** The path of the journal, which lists each key before it is deleted. */
   readonly journal: string;
   readonly signal: AbortSignal;
@@ -56,7 +59,10 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
     const read = await here.read(name);
-    if (!read.siblings.some(isLive)) return 'removed';
+    if (read.siblings.length === 0 && isOneOffline(source.engine))
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('offline'));
+    if (!read.siblings.some(isLive))
+      return read.siblings.some(isDeparture) ? { key: name.key, error: changed() } : 'removed';
     const counted = await withCounts(engine, name, read);
     const copy = init.targetOf(name);
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
@@ -85,19 +91,60 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     }
 }
 
-/** Undeletes the keys in the journal. @throws ApiError if one cannot be restored. */
-export async function restoreRemoved({ engine }: CopyTeam, journal: string, signal: AbortSignal): Promise<void> {
+/**
+ * Undeletes the keys in the journal.
+ * @returns The ids of those that had a value already, which may be another note's.
+ * @throws ApiError if a key cannot be restored.
+ */
+export async function restoreRemoved(
+  { engine }: CopyTeam,
+  journal: string,
+  signal: AbortSignal,
+): Promise<ReadonlySet<string>> {
   const ports = movePortsOf(inBatches(engine));
-  const restore = ({ dots, ...name }: JournalEntry): Promise<void> =>
-    undelete({ ports, isResumed: true }, name, dots).catch((error: unknown) => {
+  const taken = new Set<string>();
+  const restore = async ({ dots, ...name }: JournalEntry): Promise<void> => {
+    try {
+      if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(idOf(name));
+      else await undelete({ ports, isResumed: false }, name, dots);
+    } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
-    });
+    }
+  };
   for (const group of groupsOf(await entriesOf(journal), () => UNSIZED_BYTES)) {
     signal.throwIfAborted();
     const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
   }
+  return taken;
+}
+
+/**
+ * Returns the target's names of the copied keys that the source lacks, for example after a later move. An undo must not
+ * delete them in the target too.
+ * @param taken The result of `restoreRemoved`.
+ */
+export async function onlyInTarget(
+  { source, target, targetOf, signal }: Pick<RemovalInit, 'source' | 'target' | 'targetOf' | 'signal'>,
+  keys: readonly KeyName[],
+  taken: ReadonlySet<string>,
+): Promise<readonly KeyName[]> {
+  const [here, there] = [movePortsOf(inBatches(source.engine)).keys, movePortsOf(inBatches(target.engine)).keys];
+  const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
+    const [name, copy] = [{ bucket, key }, targetOf({ bucket, key })];
+    const read = await here.read(name);
+    const isHere = taken.has(idOf(name))
+      ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))
+      : read.siblings.some(isLive);
+    return isHere ? [] : copy;
+  };
+  const lacking: KeyName[] = [];
+  for (const group of groupsOf(keys, () => UNSIZED_BYTES)) {
+    signal.throwIfAborted();
+    lacking.push(...(await Promise.all(group.map(ifLacking))).flat());
+  }
+  return lacking;
 }
 
 /** Whether the target has the source's only version. */
@@ -116,10 +163,14 @@ async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutc
   return false;
 }
 
-/** Whether a file must stay for a key that links to it. An attachment also stays if the index may lack such a key. */
-async function isNeeded({ source, isSelected }: RemovalInit, { role, ...name }: CopiedKey): Promise<boolean> {
+/**
+ * Whether a file must stay for a key that links to it. An attachment also stays if the index may lack such a key. A file
+ * that the user named stays only for a selected key.
+ */
+async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ...name }: CopiedKey): Promise<boolean> {
   const { backlinks, complete, partial = false } = await source.links.links(name);
-  return role === 'attachment' ? backlinks.length > 0 || !complete || partial : backlinks.some(isSelected);
+  if (isNamed(name)) return backlinks.some(isSelected);
+  return backlinks.length > 0 || (role === 'attachment' && (!complete || partial));
 }
 
 async function entriesOf(journal: string): Promise<readonly JournalEntry[]> {

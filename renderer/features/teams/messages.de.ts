@@ -93,8 +93,8 @@ export default {
     stopped: 'Angehalten. Bisher nach „{ $team }“ kopiert: { $count }.',
     undone: 'Rückgängig gemacht.',
     keptThere: `{ $count ->
-      [one] Eines wurde in „{ $team }“ geändert und bleibt dort.
-     *[other] { $count } wurden in „{ $team }“ geändert und bleiben dort.
+      [one] Eines bleibt in „{ $team }“, weil es dort geändert wurde oder hier fehlt.
+     *[other] { $count } bleiben in „{ $team }“, weil sie dort geändert wurden oder hier fehlen.
     }`,
   },
 } satisfies Translation<typeof t>;

@@ -91,7 +91,7 @@ export const t = translator('switcher', {
   stopped: 'Stopped. Copied to “{ $team }” so far: { $count }.',
   undone: 'Undone.',
   keptThere: `{ $count ->
-    [one] One was changed in “{ $team }” and stays there.
-   *[other] { $count } were changed in “{ $team }” and stay there.
+    [one] One stays in “{ $team }”, because it was changed there or is missing here.
+   *[other] { $count } stay in “{ $team }”, because they were changed there or are missing here.
   }`,
 });

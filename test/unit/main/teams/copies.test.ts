@@ -171,3 +171,28 @@ test('TM-18 a reader’s move is refused and loses nothing, and a reader can cop
   await soon(async () => assert.deepEqual(await contents(office), { 'Ours.md': 'ours', 'Theirs.md': 'theirs' }));
   assert.deepEqual(await contents(boss), { 'Theirs.md': 'theirs' });
 });
+
+test('TM-15 an undo leaves a key in the other team if this team does not get it back', async (t) => {
+  const notes = { 'One.md': '![](both.png)', 'Two.md': '![](both.png) two', 'both.png': 'both', 'Todo.md': 'old' };
+  const { office, mine, copy, ended } = await twoTeams(t, notes);
+  const first = await copy({ keys: ['One.md', 'Todo.md'], move: true });
+  await copy({ keys: ['Two.md'], move: true });
+  await write(office, 'Todo.md', 'new');
+
+  const undone = await ended(await office('undoTeamCopy', { id: first.id }));
+  assert.deepEqual(await contents(mine), { 'Two.md': notes['Two.md'], 'both.png': 'both', 'Todo.md': 'old' });
+  assert.deepEqual(await contents(office), { 'One.md': notes['One.md'], 'Todo.md': 'new' });
+  assert.deepEqual([undone.state, undone.kept], ['undone', 2]);
+});
+
+test('TM-11 TM-14 a folder’s picture stays for a note outside, and a renamed note is not counted as moved', async (t) => {
+  const notes = { 'Trip/a.png': 'a', 'Trip/b.png': 'b', 'Trip/Plan.md': 'plan', 'Other.md': '![](Trip/a.png)' };
+  const { office, copy, ended } = await twoTeams(t, notes);
+  const preview = await copy({ folders: ['Trip/'], move: true, dryRun: true });
+  await office('move', { from: { bucket: 'notes', key: 'Trip/Plan.md' }, to: { bucket: 'notes', key: 'Route.md' } });
+
+  const moved = await ended(await office('runTeamCopy', { id: preview.id }));
+  assert.deepEqual(Object.keys(await contents(office)), ['Other.md', 'Route.md', 'Trip/a.png']);
+  assert.deepEqual([moved.removed, moved.shared, problems(moved)], [1, 1, ['Trip/Plan.md: CHANGED_MEANWHILE']]);
+  assert.equal((await copy({ keys: ['Trip/a.png'], move: true })).removed, 1);
+});
