@@ -112,7 +112,8 @@ function report(call: Invocation, copy: TeamCopy): ExitCode {
 
 function summaryOf({ id, state, move, written, unchanged, removed, shared, kept, failed }: TeamCopy): string {
   if (state === 'preview') return `would copy ${written}, there already ${unchanged}, left out ${failed}`;
-  if (state === 'undone') return `undone; ${kept} stay in the other team, because they changed there or are missing here`;
+  if (state === 'undone')
+    return `undone; ${kept} stay in the other team, because they changed there or are missing here`;
   const here = move ? `, deleted here ${removed}, shared files kept here ${shared}` : '';
   return `${state}: copied ${written}, there already ${unchanged}${here}; copy ${id}`;
 }

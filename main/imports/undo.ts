@@ -26,10 +26,7 @@ export async function undoImport(pass: Pass & { readonly keeps?: readonly KeyNam
     if (versions?.isTaken === true) return 'reverted';
     if (versions !== undefined) versions.isTaken = true;
     const options = { further: versions?.hashes ?? [], writeId, isKept: keeps.has(idOf(entry)) };
-    return revert(keys, entry, options).catch((error: unknown) => ({
-      key: entry.key,
-      error,
-    }));
+    return revert(keys, entry, options).catch((error: unknown) => ({ key: entry.key, error }));
   };
   const revertGroup = async (): Promise<void> => {
     await giveWay();
@@ -55,7 +52,11 @@ async function furtherVersions(journal: Journal): Promise<Map<string, { hashes: 
 async function revert(
   keys: BulkAccess,
   entry: WriteEntry,
-  { further, writeId, isKept }: { readonly further: readonly string[]; readonly writeId: string; readonly isKept: boolean },
+  {
+    further,
+    writeId,
+    isKept,
+  }: { readonly further: readonly string[]; readonly writeId: string; readonly isKept: boolean },
 ): Promise<Result> {
   const { bucket, key, hash, dots, before } = entry;
   const { siblings, context } = await keys.read({ bucket, key });
@@ -67,7 +68,8 @@ async function revert(
   // The write was never made, or an earlier undo has reverted it.
   if (dotsOf(siblings) === dots || (before === undefined ? isGone : holdsOnly([hashOfVersion(earlier)])))
     return 'reverted';
-  if (isKept || !holdsOnly([hash, ...further, ...(entry.isSibling === true ? [hashOfVersion(earlier)] : [])])) return 'kept';
+  if (isKept || !holdsOnly([hash, ...further, ...(entry.isSibling === true ? [hashOfVersion(earlier)] : [])]))
+    return 'kept';
   await keys.write({ bucket, key, context, writeId, ...earlier });
   return 'reverted';
 }

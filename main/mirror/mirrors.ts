@@ -17,6 +17,9 @@ export interface MirrorsInit extends MirrorServices {
   readonly dataDir: string;
 }
 
+/** The mirrors of every team in this process. A mirror that overlaps another team's would upload that team's files. */
+const ofAllTeams = new Set<Mirrors>();
+
 export class Mirrors {
   readonly #init: MirrorsInit;
   readonly #runners = new Map<string, Runner>();
@@ -29,6 +32,7 @@ export class Mirrors {
   /** Resumes the stored mirrors in the background. */
   constructor(init: MirrorsInit) {
     this.#init = init;
+    ofAllTeams.add(this);
     this.#stopNotices = init.engine.onNotice(({ kind }) => {
       if (kind === 'members') for (const runner of this.#runners.values()) runner.retryNow();
     });
@@ -80,6 +84,7 @@ export class Mirrors {
 
   /** Interrupts the mirrors, which resume at the next start. */
   async stop(): Promise<void> {
+    ofAllTeams.delete(this);
     this.#stopNotices();
     await this.#queue.settled();
     await Promise.all([...this.#runners.values()].map((runner) => runner.stop()));
@@ -97,7 +102,7 @@ export class Mirrors {
     if (running?.settings.dir === dir) return running;
     if (running !== undefined)
       throw new ApiError('BAD_REQUEST', t.phrase('hasOther', { bucket, dir: running.settings.dir }));
-    const roots = [...this.#runners.values()].map(({ settings }) => settings.dir);
+    const roots = (await Promise.all([...ofAllTeams].map((mirrors) => mirrors.list()))).flat().map((one) => one.dir);
     await requireApart(dir, dataDir, roots);
     if (engine.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));

@@ -203,7 +203,9 @@ export class CopyJob {
     const { target, job } = await this.#import();
     await job.stop();
     const { selected, copied } = await this.#savedKeys();
-    job.undo(await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, taken));
+    job.undo(
+      await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, taken),
+    );
     const { failures, failed, kept = 0 } = await this.#follow(job, signal);
     await this.#save({ state: failed === 0 ? 'undone' : 'failed', failures, failed, kept });
   }

@@ -119,3 +119,16 @@ test('TM-7 no import or mirror takes in another team’s data folder', async (t)
   await soon(async () => assert.equal((await office('awaitFileImport', { id })).state, 'preview'));
   assert.equal((await office('awaitFileImport', { id })).written, 1);
 });
+
+test('TM-7 the mirrors of two teams do not overlap', async (t) => {
+  const device = await Device.start(t);
+  const office = device.window();
+  const mine = device.window((await office('addTeam', { name: 'Only me' })).id);
+  const dir = join(device.root, 'Documents');
+  await office('startMirror', { bucket: 'notes', dir });
+  for (const inside of [dir, join(dir, 'Private')])
+    await assert.rejects(mine('startMirror', { bucket: 'notes', dir: inside }), /overlaps/);
+  await office('stopMirror', { bucket: 'notes' });
+  await mine('startMirror', { bucket: 'notes', dir: join(dir, 'Private') });
+  await assert.rejects(office('startMirror', { bucket: 'notes', dir }), /overlaps/);
+});
