@@ -2,8 +2,8 @@
  * Reads a data folder or an archived store as a backup, without a running member. Records are not encrypted on disk, so
  * this works even if the device's key is lost.
  *
- * The backup has what an export would have, plus the hints for offline members and the kept changes. Importing it merges by causal context,
- * so old values never undo newer ones.
+ * The backup has what an export would have, plus the hints for offline members and the kept changes. Importing it
+ * merges by causal context, so old values never undo newer ones.
  *
  * From a store that predates collected tombstones, only selected writes are read, with the parts of the files they
  * refer to.

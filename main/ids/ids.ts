@@ -31,7 +31,7 @@ export class Ids {
     issuing.set(engine, this.#running);
   }
 
-  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or if a reader would have to issue it. */
+  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
   idOf(name: KeyName): Promise<string | null> {
     const slot = logOf(name);
     const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));

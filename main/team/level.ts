@@ -103,7 +103,7 @@ export class TeamLevel {
     );
   }
 
-  /** The members that are not known to understand this release's level. They need an update, or to be online once. Readers do not count. */
+  /** The writers that are not known to understand this release's level. They need an update, or to be online once. */
   behind(): MemberId[] {
     const { engine, self } = this.#init;
     const levels = this.#levels();

@@ -1,4 +1,4 @@
-/** Tests administrators, editors and readers on real members, over HTTP and the command line. The tests build on each other. */
+/** Tests access on real members, over HTTP and the command line. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
