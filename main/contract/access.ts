@@ -1,8 +1,5 @@
 /** Administrators, editors and readers, and the changes that a demoted device keeps. */
-import type { MemberInfo } from './team.ts';
-
-/** An `editor` changes records. An `admin` also admits, removes, grants and changes bucket settings. */
-export type Access = 'admin' | 'editor' | 'reader';
+import type { Access, MemberInfo } from './team.ts';
 
 export interface AccessCalls {
   teamAccess: (params: Record<string, never>) => TeamAccess;

@@ -1,8 +1,10 @@
 /** The team: its members, its ring, invites and pairing. */
-import type { Access } from './access.ts';
 import type { DialResult } from './doctor-report.ts';
 import type { Phrase } from './phrase.ts';
 import type { MemberConnection } from './relay.ts';
+
+/** An `editor` changes records. An `admin` also admits, removes, grants and changes bucket settings. */
+export type Access = 'admin' | 'editor' | 'reader';
 
 export interface TeamCalls {
   createTeam: (params: {

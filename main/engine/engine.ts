@@ -2,7 +2,7 @@
  * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
  * implementations, and tests bind their own.
  */
-import type { Access } from '../contract/access.ts';
+import type { Access } from '../contract/team.ts';
 import type { DialOutcome, NetworkObservations, RelayFacts } from '../contract/doctor-facts.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import type {

@@ -1,5 +1,5 @@
 /** Hash routes: the screen's address followed by its parameters, as in `#/conflicts/<bucket>/<key>`. */
-import type { Access } from '../../main/contract/access.ts';
+import type { Access } from '../../main/contract/team.ts';
 import type { GoMenuEntry } from '../../main/contract/desktop.ts';
 import { isAllowed } from './access.ts';
 import { ALL_SCREENS, MENU, routeTo, SCREENS, type Route } from './screens.ts';

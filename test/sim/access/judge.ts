@@ -2,9 +2,24 @@
 import { keyRef } from '../../../p2p/ring/position.ts';
 import { checkOffline, findOtherCopy, readersOf } from '../checkers/access.ts';
 import { checkUnforged } from '../checkers/forged.ts';
+import type { Clients } from '../clients.ts';
+import type { History } from '../history.ts';
 import { QUIET } from '../options.ts';
-import type { Run } from '../run-plan.ts';
+import type { Simulator } from '../simulator.ts';
 import { parseStep, wordsOf } from '../step-text.ts';
+import type { Forgers } from './forgers.ts';
+import type { Grants } from './grants.ts';
+
+/** The parts of a run that these phases use. */
+interface Run {
+  readonly sim: Simulator;
+  readonly history: History;
+  readonly clients: Clients;
+  readonly grants: Grants;
+  readonly forgers: Forgers;
+  waitUntil(invariant: string, find: () => string | undefined): void;
+  agree(sinceMs: number, how: string): void;
+}
 
 const KEY = 'while-away';
 /** Time for a forgery or a grant to reach every disk. */
