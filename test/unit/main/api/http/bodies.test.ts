@@ -40,8 +40,9 @@ test('QP-18 request bodies share one memory budget and release it', async () => 
 
 test('QP-18 concurrent exports and imports are limited', async () => {
   const never = {
-    engine: () => ({ execute: () => new Promise(() => undefined) }),
+    engine: () => ({ execute: () => new Promise(() => undefined), standing: () => ({ access: 'admin' }) }),
     level: () => undefined,
+    kept: () => undefined,
   } as unknown as Dispatch;
   const route = transferRoutes(never, {} as Watchers, transferLimit()).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);

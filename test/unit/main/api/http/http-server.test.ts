@@ -21,7 +21,7 @@ async function withServer(
   idleTimeoutMs = IDLE_MS,
   call: () => Promise<unknown> = () => delay(2 * IDLE_MS, REPORT),
 ): Promise<void> {
-  const dispatch = { call, onEvent: () => () => undefined } as unknown as Dispatch;
+  const dispatch = { call, require: () => undefined, onEvent: () => () => undefined } as unknown as Dispatch;
   const server = await startHttp({
     dispatch,
     backend: {} as never,
