@@ -303,3 +303,11 @@ test('AX-111 no tombstone is collected until a demoted device has handed over, o
   assert.equal(team.run.sim.forgotten.size, 1);
   team.run.judge();
 });
+
+test('AX-106 a demoted device that is leaving first keeps the writes that only it has', () => {
+  const team = new Team('3');
+  team.play('enable ada', 'partition cleo / ada ben', 'put cleo cart eggs w=any', 'grant cleo reader force by=ada');
+  assert.equal(team.ask('cleo', { kind: 'leave', force: false }), 'departing');
+  team.heal();
+  assert.deepEqual([team.run.sim.member('cleo').team?.departed, team.kept('cleo')], ['left', 'eggs']);
+});
