@@ -6,7 +6,8 @@
  *     hand over   send it the writes of other members, and keep this device's own
  *     align       keep what has to be kept, then replace the key with the owner's
  */
-import { covers, difference as uncovered, EMPTY_CONTEXT } from '../causality/causal-context.ts';
+import { covers, difference as uncovered } from '../causality/causal-context.ts';
+import { EMPTY_OBJECT, holds } from '../causality/key-object.ts';
 import { clockHash, decodeObject, decodeSibling, encodeSibling } from '../causality/object-codec.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { newestFirst } from '../causality/version-order.ts';
@@ -56,9 +57,8 @@ export interface ReaderSyncParts {
 type Done = (isDone: boolean) => void;
 
 /** The owner's copy of a key. */
-interface Theirs {
+interface Theirs extends KeyObject {
   readonly bytes: Uint8Array | undefined;
-  readonly context: KeyObject['context'];
   readonly readEpoch: number;
 }
 
@@ -170,7 +170,7 @@ export class ReaderSync {
         if (reply?.kind !== 'read-reply' || (reply.refused && pass.kind !== 'hand-over') || !pass.isWanted())
           return done(false);
         const { object: bytes, readEpoch } = reply;
-        const theirs = { bytes, readEpoch, context: bytes ? decodeObject(bytes).context : EMPTY_CONTEXT };
+        const theirs = { ...(bytes ? decodeObject(bytes) : EMPTY_OBJECT), bytes, readEpoch };
         this.#settle(pass, { ref, ours: held.object, theirs }, done);
       });
     });
@@ -182,7 +182,7 @@ export class ReaderSync {
       if (!isDone || theirs.bytes === undefined) return done(isDone);
       replica.merge(ref, theirs.bytes, { readEpoch: theirs.readEpoch }, () => done(true));
     };
-    if (uncovered(ours.context, theirs.context).upper.size === 0) return take(true);
+    if (!isAhead(ours, theirs)) return take(true);
     const lacking = ours.siblings.filter(({ dot }) => !covers(theirs.context, dot));
     const isKept = ({ writtenBy }: StoredSibling): boolean =>
       pass.keeps === 'all' || (pass.keeps === 'own' && writtenBy === this.#team.self);
@@ -221,4 +221,15 @@ export class ReaderSync {
       forEachLimit(siblings, 1, send, () => done(isDone));
     });
   }
+}
+
+/**
+ * Whether merging would leave `ours` different from `theirs`. Equal contexts do not rule that out: if the latest write
+ * wins, a write replaces siblings that its writer had not seen, and a handover does not pass that on.
+ */
+function isAhead(ours: KeyObject, theirs: KeyObject): boolean {
+  return (
+    uncovered(ours.context, theirs.context).upper.size > 0 ||
+    theirs.siblings.some(({ dot }) => covers(ours.context, dot) && !holds(ours, dot))
+  );
 }
