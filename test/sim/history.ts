@@ -66,6 +66,8 @@ export class History {
   readonly #writesOfKey = new Map<string, Set<WriteRecord>>();
   /** The context of each key on each disk, by process. */
   readonly #seen = new Map<string, CausalContext>();
+  /** The same for keys that the disk has dropped. */
+  readonly #dropped = new Map<string, CausalContext>();
   readonly #isForgotten: IsForgotten;
   readonly #isBehind: IsBehind;
 
@@ -197,7 +199,15 @@ export class History {
 
   /** Records that the disk handed a key off and dropped it, so its earlier acknowledgements do not count. */
   gaveUp(process: string, keyId: string): void {
-    this.#seen.delete(`${process} ${keyId}`);
+    const name = `${process} ${keyId}`;
+    this.#dropped.set(name, this.everSeenBy(process, keyId));
+    this.#seen.delete(name);
+  }
+
+  /** Like `seenBy`, but includes the dots of copies that the disk has dropped. */
+  everSeenBy(process: string, keyId: string): CausalContext {
+    const name = `${process} ${keyId}`;
+    return union(this.#seen.get(name) ?? EMPTY_CONTEXT, this.#dropped.get(name) ?? EMPTY_CONTEXT);
   }
 
   /** Every dot of the key that the process's disk has ever had, even if the disk was lost since. */

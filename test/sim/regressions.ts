@@ -305,4 +305,10 @@ export const REGRESSIONS: readonly Regression[] = [
     more: { access: true },
     found: "AX-106: a device that was promoted during its handover kept others' writes",
   },
+  {
+    seed: 1650,
+    more: { access: true },
+    found: 'AX-106: a device left after a forced demotion without keeping its writes',
+  },
+  { seed: 1922, more: { access: true }, found: "AX-112: a reader's copy lacked a sibling that its context covered" },
 ];

@@ -352,7 +352,9 @@ export class Simulator {
     disk.onLoss = (keyId) => this.#watch.loss(process, keyId);
     disk.onDropping = (keyId) => this.#loseVersions(this.process(process), keyId);
     disk.onDrop = (keyId, bytes) => this.#dropped(process, keyId, decoded(bytes));
-    const { machine, admission } = this.#record(name, inviter?.name);
+    // A returning member keeps its first admission, as in `admitJoiner`.
+    const known = inviter?.team?.roster.get(name);
+    const { machine, admission } = this.#record(name, known?.admission.by ?? inviter?.name);
     const isReleased = options.released.includes(name);
     this.network.add(process);
     return new SimMember({

@@ -44,7 +44,7 @@ export function checkKept(sim: Simulator, history: History, member: SimMember, i
       .writesOf(ref)
       .filter((write) => keptWrites.some((kept) => history.mayReplace(kept, write)))
       .flatMap(({ dots }) => [...dots.values()].map(({ dot }) => only(dot)));
-    const replaced = intersection(unionOf(outdated), history.seenBy(member.name, ref));
+    const replaced = intersection(unionOf(outdated), history.everSeenBy(member.name, ref.id));
     history.takenAway(ref.id, union(context, replaced), isInTeam);
   }
 }

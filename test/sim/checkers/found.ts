@@ -70,7 +70,7 @@ function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyR
     disk.slowness === 1 &&
     !disk.damaged.has(ref.id) &&
     disk.objects.has(ref.id);
-  if (sim.isReader(holder.name)) return false;
+  if (sim.isReader(holder.name) || holder.team?.isCopyOnly === true) return false;
   if (!isWell || holder === member) return isWell;
   return (
     node?.core.fencing.isQuarantined === false &&
