@@ -10,7 +10,7 @@ import { duration, nameList, permissionAdvice } from '../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
 import { hasRelay, needsRelay, relayFindings } from './relay-findings.ts';
 import { t as relayText } from '../shared/messages/relay.ts';
-import { ipOf, isOutsideSubnets, isLoopback, tunnels } from './subnets.ts';
+import { ipOf, isOutsideSubnets, isLoopback, routableIps, tunnels } from './subnets.ts';
 
 /** Time allowed for discovery after startup. */
 export const SETTLING_MS = 10_000;
@@ -218,7 +218,7 @@ function otherNetworks({ facts, network, missing, isIsolated, severity }: Situat
   const remote = missing.filter(({ addresses }) => isOutsideSubnets(addresses, facts.interfaces));
   if (remote.length === 0) return [];
   const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
-    const ips = addresses.map((address) => ipOf(address) ?? address).slice(0, 3);
+    const ips = routableIps(addresses).slice(0, 3);
     return t.phrase('otherNetworkSeen', { name, addresses: nameList(ips) });
   });
   const vpn = tunnels(facts.interfaces);

@@ -20,11 +20,15 @@ export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[]
   ];
 }
 
+/** The distinct IP addresses at which another machine could be reached. */
+export function routableIps(addresses: readonly string[]): readonly string[] {
+  const ips = addresses.flatMap((address) => ipOf(address) ?? []);
+  return [...new Set(ips)].filter((ip) => !isLoopback(ip) && !isLinkLocal(ip));
+}
+
 /** True if there are routable addresses and none is on a local subnet. */
 export function isOutsideSubnets(addresses: readonly string[], interfaces: readonly InterfaceFact[]): boolean {
-  const ips = addresses
-    .map(ipOf)
-    .filter((ip) => ip !== undefined && !isLoopback(ip) && !isLinkLocal(ip)) as readonly string[];
+  const ips = routableIps(addresses);
   const here = subnetsOf(interfaces);
   return ips.length > 0 && here !== undefined && !ips.some((ip) => here.check(ip, familyOf(ip)));
 }

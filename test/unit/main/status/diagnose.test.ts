@@ -375,6 +375,12 @@ test('DR-1 each finding has facts, layer, evidence and advice', () => {
   }
 });
 
+test('DR-1 a member in another network is shown with each of its routable addresses once', () => {
+  const addresses = ['/dns/a.test/tcp/1', '/ip4/10.8.0.1/tcp/1', '/ip4/127.0.0.1/tcp/1', '/ip4/10.8.0.1/tcp/2'];
+  const members = nobody.members.map((one) => ({ ...one, addresses }));
+  assert.match(text(found({ ...nobody, members }, 'other-network')), /last at 10\.8\.0\.1, which/);
+});
+
 test('DR-1 a healthy member has only the all-well finding', () => {
   assert.deepEqual(
     diagnose(WELL).map(({ id }) => id),
