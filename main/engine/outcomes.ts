@@ -355,7 +355,7 @@ export function toIso(wallMs: number): string {
     const digits = String(ms).padStart(5, '0');
     return `${lastMinute.text}${digits.slice(0, 2)}.${digits.slice(2)}Z`;
   }
-  const date = new Date(Math.abs(wallMs) < DATE_MS_MAX ? wallMs : 0);
+  const date = new Date(Math.abs(wallMs) <= DATE_MS_MAX ? wallMs : 0);
   const text = date.toISOString();
   lastMinute = { startMs: Math.floor(date.getTime() / 60_000) * 60_000, text: text.slice(0, -'00.000Z'.length) };
   return text;

@@ -247,6 +247,7 @@ test('BK-2 a line keeps bytes, types, times and ids', () => {
         dryRun: true,
       });
     }),
+    { examples: [[[{ ...sibling('k'), writtenAt: 8_640_000_000_000_000 }]]] },
   );
   const nulls = keyLine('b', 'k', {
     kind: 'exported',
