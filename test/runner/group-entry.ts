@@ -9,15 +9,21 @@ import { END_OF_FILE } from './groups.ts';
 /** Test helpers install these in place of a browser. */
 const BROWSER_GLOBALS = ['window', 'document', 'localStorage'];
 
+const FILE_MS_MAX = 10 * 60_000;
+
 const globals = BROWSER_GLOBALS.map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name)] as const);
 
-// Node keeps the process alive for a lone file's tests, which may wait for timers that are `unref`ed. So must this one.
-const keepAlive = setInterval(() => undefined, 60_000);
+// The timer also keeps the process alive, as Node does for a lone file whose tests wait for `unref`ed timers.
+const deadline = setTimeout(() => {
+  console.error('✖ A file of this group does not finish, or left something open.');
+  process.exit(1);
+}, FILE_MS_MAX);
 
 for (const file of process.argv.slice(2)) {
   void describe(file, async () => void (await import(pathToFileURL(file).href)));
   // A suite cannot be awaited, but the test that follows it can.
   await test(END_OF_FILE, () => {
+    deadline.refresh();
     mock.reset();
     for (const [name, descriptor] of globals) {
       if (descriptor === undefined) Reflect.deleteProperty(globalThis, name);
@@ -25,4 +31,4 @@ for (const file of process.argv.slice(2)) {
     }
   });
 }
-clearInterval(keepAlive);
+deadline.unref();
