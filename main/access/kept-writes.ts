@@ -84,6 +84,11 @@ export class KeptWrites {
     return (await this.#init.store.meta(KEPT_SETTINGS_ROW)).map(({ bytes }) => decodeBucketRecord(bytes));
   }
 
+  /** Reads the store, and unlike `count` includes columns, views and settings. */
+  async isEmpty(): Promise<boolean> {
+    return (await this.#pages().next()).done === true && (await this.settings()).length === 0;
+  }
+
   /** Returns the number of users' keys whose changes were deleted. */
   async discard(): Promise<number> {
     const { store } = this.#init;

@@ -86,7 +86,8 @@ export class Leaving {
         ({ record: { member, status }, access }) =>
           member !== self && access !== 'reader' && (status === 'up' || status === 'joining'),
       );
-    const hasKept = session.kept.count > 0;
+    // A demoted device knows which of its writes the team lacks only once its copy is complete.
+    const hasKept = !engine.standing().hasCopy || !(await session.kept.isEmpty().catch(() => false));
     await session.stop();
     onEnded();
     const setAside = await seat.archiveAfterLeaving(wasLast || hasKept || this.#isForced);

@@ -287,3 +287,18 @@ test('AX-47 the invite of a device that is no longer an administrator is refused
   members.set('old', await startMember(join(dir, 'late'), 'late'));
   assert.equal((await send('old', 'POST /v1/join', { invite }, 403)).json().code, 'INVITE_REFUSED');
 });
+
+test('AX-44 a leaving device that is demoted by force offers the store with its last write', TIMEOUT, async () => {
+  await settled({ ada: 'editor', cleo: 'admin' });
+  await at('cleo').stop();
+  await send('ada', `PUT ${NOTES}/keys/Farewell.md?w=any`, 'only here');
+  assert.equal((await send('ada', 'POST /v1/leave', { timeoutMs: 100 })).json().status, 'leaving');
+  await at('ada').stop();
+  await start('cleo');
+  await send('cleo', `PUT /v1/members/${at('ada').memberId}/access`, { access: 'reader', force: true });
+  await start('ada');
+  await soon(async () =>
+    assert.deepEqual((await statusOf('ada')).setAside, [{ folder: 'store.left-1', team: 'Workshop' }]),
+  );
+  assert.match(await cli('ada', 'export', '--from', join(at('ada').dataDir, 'store.left-1')), /only here/);
+});
