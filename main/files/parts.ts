@@ -228,12 +228,15 @@ export class Parts {
   }
 
   async #setUp(): Promise<void> {
-    const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
-    if (resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions) return;
-    expect(
-      await executeWithRetry(this.#engine, { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS }),
-      'settings',
-    );
+    const isSetUp = (): boolean => {
+      const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
+      return resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions;
+    };
+    if (isSetUp()) return;
+    const command = { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS } as const;
+    const outcome = await executeWithRetry(this.#engine, command);
+    // An editor may only give a bucket its first settings, so the engine refuses the second of two concurrent calls.
+    if (!isSetUp()) expect(outcome, 'settings');
   }
 
   /** Tries a strict quorum first, because fallbacks would only have to hand the part off again. */

@@ -190,7 +190,11 @@ export class Moves {
     const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await client.getBucket({
       bucket: from,
     });
-    await client.setBucket({ bucket: to, n, r, w, sloppy, resolution, historyVersions, historyDays, merging });
+    const settings = { n, r, w, sloppy, resolution, historyVersions, historyDays, merging };
+    await client.setBucket({ bucket: to, ...settings }).catch((error: unknown) => {
+      // A name that was used before still has settings, which only an administrator may replace.
+      if (!hasCode(error, 'FORBIDDEN')) throw error;
+    });
     await this.#afterRename(from, to);
     this.#announce('success', t('renamed', { from: visible(from), to: visible(to) }), () => {
       this.#afterRename(to, from).catch((error: unknown) => this.#announce('error', undoError(error)));

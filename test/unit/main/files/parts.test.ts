@@ -4,8 +4,9 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { Files } from '../../../../main/files/files.ts';
 import { PART_BYTES } from '../../../../main/formats/manifest.ts';
-import type { PartsEngine } from '../../../../main/files/parts.ts';
+import { Parts, type PartsEngine } from '../../../../main/files/parts.ts';
 import { manifestFor } from './manifests.ts';
+import { SmallTeam } from './small-team.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 
@@ -69,4 +70,19 @@ test('FI-1 a range is read from the parts that it touches', async () => {
     assert.ok((await buffer(files.read(MANIFEST, start, end))).equals(whole.subarray(start, end)));
   }
   assert.deepEqual(asked, [0, 0, 1, 1, 2]);
+});
+
+test('AX-41 an editor’s first two files may set up the bucket of parts at the same time', async () => {
+  const { engine } = new SmallTeam('Editor');
+  let settings = DEFAULT_SETTINGS;
+  const execute = async (command: Command): Promise<Outcome> => {
+    if (command.kind !== 'set-bucket') return engine.execute(command);
+    await Promise.resolve();
+    if (settings !== DEFAULT_SETTINGS) return { kind: 'forbidden', message: 'Only an administrator may do this.' };
+    settings = { ...settings, ...command.settings };
+    return { kind: 'settings', settings };
+  };
+  const parts = new Parts({ ...engine, execute, bucketSettings: () => settings });
+  await Promise.all([parts.note('first', {}), parts.note('second', {})]);
+  assert.equal(settings.resolution, 'lww');
 });

@@ -60,7 +60,7 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
     await settle();
   };
   const texts = (): string[] => notices.map(({ text }) => text);
-  return { member, moves, router, createdFolders, notices, texts, end, openWindow };
+  return { member, client, moves, router, createdFolders, notices, texts, end, openWindow };
 }
 
 test('WN-163 the open note stays open through a rename and its undo', async () => {
@@ -164,4 +164,18 @@ test('WN-246 deleting a folder closes its open note, and an undo lists the folde
   notices[0]?.undo?.();
   await end();
   assert.deepEqual(createdFolders.all, ['b']);
+});
+
+test('AX-41 an editor renames an empty folder to a name that still has settings', async () => {
+  const { client, moves, createdFolders } = setUp();
+  const refuse = (code: string) => () => Promise.reject(Object.assign(new Error(code), { code }));
+  Object.assign(client, {
+    keys: async () => ({ keys: [] }),
+    getBucket: async () => ({}),
+    startMove: refuse('NOT_FOUND'),
+    setBucket: refuse('FORBIDDEN'),
+  });
+  await createdFolders.create('b');
+  assert.equal(await moves.move(folder(''), name('', 'earlier')), true);
+  assert.deepEqual(createdFolders.all, ['earlier']);
 });
