@@ -342,3 +342,20 @@ test('AX-73 AX-74 a demotion loses no typing, and a promotion brings editing bac
   );
   await close(opened);
 });
+
+test('AX-73 a demotion offers the text of a form input that is not a valid value', TIMEOUT, async () => {
+  const body = JSON.stringify({ volts: 230 });
+  await stage.member().ask('PUT', `${pathOf('Spares', 'Motor')}?w=all`, { body, headers: { 'content-type': 'application/json' } });
+  const opened = await stage.open('#/keys/Spares/Motor', stage.member(1));
+  const { page } = opened;
+  await page.getByTestId('field-value').fill('about 400');
+  await grant('reader');
+  await page.getByTestId('unsaved-text').waitFor();
+  await page.reload();
+  const download = page.waitForEvent('download');
+  await page.getByTestId('unsaved-save').click();
+  assert.equal(await readFile(await (await download).path(), 'utf8'), `${body}\n\nvolts: about 400`);
+  await page.getByTestId('unsaved-discard').click();
+  await page.getByTestId('unsaved-text').waitFor({ state: 'detached' });
+  await close(opened);
+});

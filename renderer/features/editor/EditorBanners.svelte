@@ -33,12 +33,18 @@
   );
 
   /** Edits that were unsaved when this device became a reader. */
-  const isStranded = $derived(app.isReader && entry.dirty);
+  const isStranded = $derived(app.isReader && (entry.dirty || entry.invalidInputs.length > 0));
   const EXTENSIONS = { markdown: '.md', json: '.json', text: '.txt' } as const;
   const draftName = $derived.by(() => {
     const title = entry.key.slice(entry.key.lastIndexOf('/') + 1);
+    if (entry.invalidInputs.length > 0) return title + EXTENSIONS.text;
     return /\.\w+$/.test(title) ? title : title + EXTENSIONS[languageOf(entry.contentType)];
   });
+
+  /** The text, followed by a line for each form input that is not a valid value. */
+  function draftText(): string {
+    return [entry.text, ...entry.invalidInputs.map(({ field, typed }) => `${field}: ${typed}`)].join('\n\n');
+  }
 
   function choose(charset: string): void {
     entry.chooseCharset(charset).catch((error: unknown) => notify('error', messageOf(error)));
@@ -81,7 +87,7 @@
 {#if entry.read?.otherTitle !== undefined && !app.isReader}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
 {#if isStranded}
   {#await import('../access/UnsavedText.svelte') then { default: UnsavedText }}
-    <UnsavedText name={draftName} text={() => entry.text} onDiscard={() => offerUndo(entry.discardDraft())} />
+    <UnsavedText name={draftName} text={draftText} onDiscard={() => offerUndo(entry.discardDraft())} />
   {/await}
 {:else if entry.saveError !== null}
   <Banner tone="danger" testid="save-error">
