@@ -95,8 +95,12 @@ test('AX-77 a device that wrote before it heard of its demotion offers those cha
   await close(anna);
 
   await stage.startAgain(1);
-  const ben = await stage.open('', stage.member(1));
+  const ben = await stage.open('#/team', stage.member(1));
   const { page } = ben;
+  await page.getByTestId('leave-team').click();
+  await page.getByTestId('leave-kept').waitFor();
+  await screenshot(page, 'leave-kept');
+  await page.keyboard.press('Escape');
   await page.getByTestId('show-kept').click();
   await page.getByTestId('kept-change').filter({ hasText: 'Apart' }).waitFor();
   const download = page.waitForEvent('download');

@@ -1,21 +1,36 @@
 <script lang="ts">
   /** Explains why a reader's window offers no editing. Once dismissed, it returns only after another demotion. */
-  import { Eye } from '@lucide/svelte';
+  import { ArchiveRestore, Eye } from '@lucide/svelte';
+  import type { SetAsideStore } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import { whomToAsk } from './access-text.ts';
   import { t } from './messages.ts';
 
+  interface Props {
+    /** An archived store that may have records which the team lacks. */
+    archive: SetAsideStore | undefined;
+  }
+  let { archive }: Props = $props();
+
   const app = getApp();
   const item = $derived(`ringleaf.reader-explained:${app.status?.team?.teamId ?? ''}`);
   let isDismissed = $derived(app.isReader && window.localStorage.getItem(item) !== null);
+  // The offer to import the archive has its own item, so that it still appears after a promotion.
+  const archiveItem = $derived(`${item}:${archive?.folder ?? ''}`);
+  let isArchiveDismissed = $derived(window.localStorage.getItem(archiveItem) !== null);
 
   $effect(() => void (app.isReader || window.localStorage.removeItem(item)));
 
   function dismiss(): void {
     isDismissed = true;
     window.localStorage.setItem(item, 'yes');
+  }
+
+  function dismissArchive(): void {
+    isArchiveDismissed = true;
+    window.localStorage.setItem(archiveItem, 'yes');
   }
 </script>
 
@@ -29,6 +44,13 @@
       {whomToAsk('askToWrite', app.members)}
     {/if}
     {#snippet actions()}<Button data-testid="reader-dismiss" onclick={dismiss}>{t('dismiss')}</Button>{/snippet}
+  </Banner>
+{/if}
+{#if app.isReader && archive !== undefined && !isArchiveDismissed}
+  <Banner tone="warn" testid="reader-archive">
+    {#snippet icon()}<ArchiveRestore />{/snippet}
+    {t('archived')}
+    {#snippet actions()}<Button onclick={dismissArchive}>{t('dismiss')}</Button>{/snippet}
   </Banner>
 {/if}
 {#if app.status?.teamAccess.hasCopy === false && !app.isPhone}

@@ -8,8 +8,10 @@
   interface Props {
     departure: Departure;
     team: string;
+    /** Whether this device has changes that the team refused after its demotion. */
+    hasKept: boolean;
   }
-  let { departure, team }: Props = $props();
+  let { departure, team, hasKept }: Props = $props();
 
   const words = $derived.by(() => {
     const { asked, alone } = departure;
@@ -32,6 +34,7 @@
     testid="departure-dialog"
     onClose={() => departure.cancel()}
   >
+    {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept"><strong>{t('leaveKept')}</strong></p>{/if}
     {#if departure.error !== null}<p class="error" role="alert">{departure.error}</p>{/if}
     {#snippet footer()}
       <Button onclick={() => departure.cancel()}>{t('cancel')}</Button>
