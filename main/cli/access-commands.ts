@@ -48,6 +48,7 @@ export async function kept(call: Invocation): Promise<ExitCode> {
   const isDiscarding = call.given.includes('discard');
   if (file === undefined && !isDiscarding) return show(call, { path: at('kept') }, keptTable);
   if (file === '-') throw new CliError(1, '--file needs the name of a file');
+  if (file !== undefined && isDiscarding) await requireAllKept(call);
   const bytes =
     file === undefined ? undefined : await saveTo(file, await call.client.stream({ path: at('kept', 'export') }));
   if (!call.json && file !== undefined) call.out(`saved to ${file}; an editor adds it with "ringleaf import"\n`);
@@ -57,6 +58,13 @@ export async function kept(call: Invocation): Promise<ExitCode> {
   if (call.json) call.out(`${JSON.stringify({ file, bytes, discarded })}\n`);
   else if (discarded !== undefined) call.out(`changes discarded: ${discarded}\n`);
   return 0;
+}
+
+/** A change that is kept between saving and discarding would be lost. */
+async function requireAllKept(call: Invocation): Promise<void> {
+  const { handingOver, hasCopy } = (await call.client.json({ path: at('access') })) as TeamAccess;
+  if (handingOver || !hasCopy)
+    throw new CliError(1, 'this device is still comparing its changes with the team; use --file without --discard, or try again later');
 }
 
 function keptTable({ changes, count }: KeptChanges): string {
