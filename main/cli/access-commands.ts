@@ -64,7 +64,10 @@ export async function kept(call: Invocation): Promise<ExitCode> {
 async function requireAllKept(call: Invocation): Promise<void> {
   const { handingOver, hasCopy } = (await call.client.json({ path: at('access') })) as TeamAccess;
   if (handingOver || !hasCopy)
-    throw new CliError(1, 'this device is still comparing its changes with the team; use --file without --discard, or try again later');
+    throw new CliError(
+      1,
+      'this device is still comparing its changes with the team; use --file without --discard, or try again later',
+    );
 }
 
 function keptTable({ changes, count }: KeptChanges): string {

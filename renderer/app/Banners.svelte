@@ -113,7 +113,9 @@
   </Banner>
 {/if}
 {#if app.status?.teamAccess.enabled === true || app.isReader}
-  {#await import('../features/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner {archive} />{/await}
+  {#await import('../features/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner
+      {archive}
+    />{/await}
 {/if}
 {#if keptCount > 0 && !app.isPhone}
   {#await import('../features/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner

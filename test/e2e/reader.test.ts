@@ -345,7 +345,9 @@ test('AX-73 AX-74 a demotion loses no typing, and a promotion brings editing bac
 
 test('AX-73 a demotion offers the text of a form input that is not a valid value', TIMEOUT, async () => {
   const body = JSON.stringify({ volts: 230 });
-  await stage.member().ask('PUT', `${pathOf('Spares', 'Motor')}?w=all`, { body, headers: { 'content-type': 'application/json' } });
+  await stage
+    .member()
+    .ask('PUT', `${pathOf('Spares', 'Motor')}?w=all`, { body, headers: { 'content-type': 'application/json' } });
   const opened = await stage.open('#/keys/Spares/Motor', stage.member(1));
   const { page } = opened;
   await page.getByTestId('field-value').fill('about 400');

@@ -31,7 +31,8 @@ export default {
     askAboutSettings: 'Um diese Einstellungen zu ändern, fragen Sie { $names }.',
     onlyAdmin:
       'Dieses Gerät ist der einzige Administrator. Machen Sie ein zweites dazu: Geht dieses verloren, kann niemand mehr einladen oder entfernen.',
-    archived: 'Dieser Computer hat Einträge von früher, und manche gibt es vielleicht nur hier. Sie bleiben erhalten und lassen sich übernehmen, sobald dieses Gerät schreiben darf.',
+    archived:
+      'Dieser Computer hat Einträge von früher, und manche gibt es vielleicht nur hier. Sie bleiben erhalten und lassen sich übernehmen, sobald dieses Gerät schreiben darf.',
     fetchingCopy: 'Dieses Gerät holt noch seine Kopie zum Lesen ohne Verbindung.',
     dismiss: 'Verstanden',
     accessOf: '{ $name }: { $access }. Ändern',

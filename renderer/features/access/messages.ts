@@ -29,7 +29,8 @@ export const t = translator('access', {
   askAboutSettings: 'To change these settings, ask { $names }.',
   onlyAdmin:
     'This device is the only administrator. Make a second device one: if this one is lost, nobody can invite or remove any more.',
-  archived: 'This computer has records from before, and some may be nowhere else. They are kept, and can be brought back once this device may write.',
+  archived:
+    'This computer has records from before, and some may be nowhere else. They are kept, and can be brought back once this device may write.',
   fetchingCopy: 'This device is still fetching its copy for reading offline.',
   dismiss: 'Got it',
   accessOf: '{ $name }: { $access }. Change',

@@ -34,7 +34,9 @@
     testid="departure-dialog"
     onClose={() => departure.cancel()}
   >
-    {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept"><strong>{t('leaveKept')}</strong></p>{/if}
+    {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
+        <strong>{t('leaveKept')}</strong>
+      </p>{/if}
     {#if departure.error !== null}<p class="error" role="alert">{departure.error}</p>{/if}
     {#snippet footer()}
       <Button onclick={() => departure.cancel()}>{t('cancel')}</Button>

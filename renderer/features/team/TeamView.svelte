@@ -131,7 +131,11 @@
   {/if}
   {#if !isOut}<AccessSection /><PhoneSection />{/if}
 </div>
-<DepartureDialog {departure} team={app.status?.team?.name ?? t('theTeam')} hasKept={(app.status?.teamAccess.kept ?? 0) > 0} />
+<DepartureDialog
+  {departure}
+  team={app.status?.team?.name ?? t('theTeam')}
+  hasKept={(app.status?.teamAccess.kept ?? 0) > 0}
+/>
 
 <style>
   .team {

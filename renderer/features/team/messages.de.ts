@@ -184,7 +184,8 @@ export default {
     leaveTitle: '{ $team } verlassen?',
     leaveText:
       'Dieses Gerät übergibt zuerst seine Daten und arbeitet so lange weiter mit. Danach werden seine Einträge im Datenordner archiviert und hier nicht mehr angezeigt.',
-    leaveKept: 'Einige Änderungen auf diesem Gerät haben das Team nicht erreicht. Um sie weiterzugeben, speichern Sie sie vorher als Datei.',
+    leaveKept:
+      'Einige Änderungen auf diesem Gerät haben das Team nicht erreicht. Um sie weiterzugeben, speichern Sie sie vorher als Datei.',
     leaveAloneText:
       'Niemand sonst ist im Team. Die Einträge bleiben auf diesem Gerät und lassen sich in Ihr nächstes Team übernehmen.',
     leave: 'Verlassen',

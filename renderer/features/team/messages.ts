@@ -181,7 +181,8 @@ export const t = translator('team', {
   leaveTitle: 'Leave { $team }?',
   leaveText:
     'This device first hands over what it keeps, and serves until that is done. Then its records are set aside in its data folder, and no longer shown here.',
-  leaveKept: 'Some changes on this device did not reach the team. To pass them on, save them as a file before you leave.',
+  leaveKept:
+    'Some changes on this device did not reach the team. To pass them on, save them as a file before you leave.',
   leaveAloneText:
     'Nobody else is in the team. Its records are kept on this device, and can be brought into the next team that you start or join.',
   leave: 'Leave',
