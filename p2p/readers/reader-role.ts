@@ -174,8 +174,8 @@ export class ReaderRole {
     if (!this.#stored.isCopyOnly || access.isHandingOver(self)) return;
     if (access.isReader(self)) {
       members.grants.confirm();
-      // A device that leaves must first find the writes that only it has, so that it can offer them.
-      if (!this.#isUnaligned) members.departures.handedOver();
+      // A device that leaves must first find the writes that only it has, and somebody must hear that it has left.
+      if (!this.#isUnaligned && this.#team.alivePeers().length > 0) members.departures.handedOver();
       return;
     }
     // Only a member that votes on tombstones knows whether this store has missed a collection.
