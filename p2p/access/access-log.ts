@@ -5,7 +5,7 @@
  *     enable by Ada ◄── grant by Ada: Ben is an administrator ◄── grant by Ben: Cleo is a reader ◄── confirm by Cleo
  *
  * A set cannot tell a concurrent statement from one that a changed program backdates. A member therefore confirms each
- * loss of access, and afterwards nobody takes a statement from it that ignores its confirmation. An unchanged program
+ * change of access, and afterwards nobody takes a statement from it that ignores its confirmation. An unchanged program
  * never signs such a statement, so this rule keeps no honest members from agreeing.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -79,10 +79,11 @@ export class AccessLog {
     return standing?.access === 'reader' && !standing.isForced && this.unconfirmed(member) !== undefined;
   }
 
-  /** The statement that set the member's access, unless the member has confirmed it or is an administrator. */
+  /** The statement that set the member's access, unless the member has confirmed it or switched access on itself. */
   unconfirmed(member: MemberId): Statement | undefined {
     const standing = this.#standings.get(member);
-    if (standing === undefined || standing.isRemoved || standing.access === 'admin') return undefined;
+    if (standing === undefined || standing.isRemoved) return undefined;
+    if (standing.access === 'admin' && standing.setBy.by === member) return undefined;
     return this.#confirmations(member).some(({ of }) => of === standing.setBy.id) ? undefined : standing.setBy;
   }
 

@@ -30,6 +30,12 @@ export const LAST_ADMIN: Refusal = badRequest(
   'A team always keeps an administrator. Make another device an administrator first.',
 );
 
+const NO_SUCCESSOR: Refusal = badRequest(
+  'No other device has heard yet that it is an administrator. Try again when one is online.',
+);
+/** How long stepping down waits for the confirmation of a device that has just been promoted. */
+const SUCCESSOR_WAIT = { everyMs: 250, times: 12 } as const;
+
 export class Grants {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -38,6 +44,8 @@ export class Grants {
   readonly #arriving = new Set<MemberId>();
   /** True while a statement is signed and not yet in the log. */
   #isSigning = false;
+  /** True once this member is about to leave. It then accepts no promotion, because it would not resign again. */
+  #isResigned = false;
 
   constructor(kernel: Kernel, team: TeamState, parts: GrantParts) {
     this.#kernel = kernel;
@@ -77,8 +85,8 @@ export class Grants {
   /** Signs what this member owes after a change of the team. A reader confirms in `readers/reader-role.ts`. */
   settle(): void {
     const { access, roster, self, departed } = this.#team;
-    if (!access.isOn || departed !== undefined) return;
-    if (access.of(self) === 'editor') this.confirm();
+    if (!access.isOn || departed !== undefined || this.#isResigned) return;
+    if (!access.isReader(self)) this.confirm();
     if (access.of(self) !== 'admin') return;
     // Naming the members that were admitted apart keeps them in the team if their inviter is demoted later.
     for (const member of roster.members())
@@ -106,6 +114,7 @@ export class Grants {
   /** Gives up this member's administration as it leaves, and names an heir in case the others leave at the same time. */
   resign(): void {
     const { access, roster, self } = this.#team;
+    this.#isResigned = true;
     if (!access.isOn || access.of(self) !== 'admin') return;
     const others = this.#team.others().toSorted((a, b) => roster.seniority(a, b));
     const heir = others.find((member) => access.of(member) === 'editor') ?? others.find((one) => access.isReader(one));
@@ -113,10 +122,13 @@ export class Grants {
   }
 
   /** @param respond Called once the change is durable and in effect. */
-  execute(command: AccessCommand, respond: (outcome: Outcome) => void): void {
+  execute(command: AccessCommand, respond: (outcome: Outcome) => void, waited = 0): void {
     this.change(
       () => this.#claimOf(command),
-      (refusal) => respond(refusal ?? { kind: 'granted' }),
+      (refusal) => {
+        if (refusal !== NO_SUCCESSOR || waited >= SUCCESSOR_WAIT.times) respond(refusal ?? { kind: 'granted' });
+        else this.#kernel.after(SUCCESSOR_WAIT.everyMs, () => this.execute(command, respond, waited + 1));
+      },
     );
   }
 
@@ -166,8 +178,16 @@ export class Grants {
     if (!roster.isMember(member)) return { kind: 'not-found', message: 'No member of the team has this id.' };
     const force = command.force === true && wanted === 'reader';
     if (access.of(member) === wanted && !(force && access.isHandingOver(member))) return undefined;
-    if (member === self && this.#team.others().every((other) => access.of(other) !== 'admin')) return LAST_ADMIN;
-    return { kind: 'grant', member, access: wanted, force };
+    const refusal = member === self ? this.#refuseStepDown() : undefined;
+    return refusal ?? { kind: 'grant', member, access: wanted, force };
+  }
+
+  /** A device that has not confirmed its promotion may have left the team, and would then have named no heir. */
+  #refuseStepDown(): Refusal | undefined {
+    const { access } = this.#team;
+    const admins = this.#team.others().filter((other) => access.of(other) === 'admin');
+    if (admins.length === 0) return LAST_ADMIN;
+    return admins.some((admin) => access.unconfirmed(admin) === undefined) ? undefined : NO_SUCCESSOR;
   }
 
   #enabling(): Claim | Outcome {

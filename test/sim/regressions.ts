@@ -310,5 +310,6 @@ export const REGRESSIONS: readonly Regression[] = [
     more: { access: true },
     found: 'AX-106: a device left after a forced demotion without keeping its writes',
   },
+  { seed: 1161, more: { access: true }, found: 'AX-107: an administrator stepped down for a device that had left' },
   { seed: 1922, more: { access: true }, found: "AX-112: a reader's copy lacked a sibling that its context covered" },
 ];

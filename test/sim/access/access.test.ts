@@ -311,3 +311,29 @@ test('AX-106 a demoted device that is leaving first keeps the writes that only i
   team.heal();
   assert.deepEqual([team.run.sim.member('cleo').team?.departed, team.kept('cleo')], ['left', 'eggs']);
 });
+
+test('AX-107 an administrator steps down only once its successor has confirmed', () => {
+  const team = new Team('3');
+  const stepDown: Command = { kind: 'grant', member: 'ada', access: 'editor' };
+  team.play('enable ada', 'stop ben', 'grant ben admin');
+  assert.equal(team.ask('ada', stepDown), 'bad-request');
+  assert.equal(team.ask('ada', { kind: 'grant', member: 'cleo', access: 'admin' }), 'granted');
+  assert.equal(team.ask('ada', stepDown), 'granted');
+  team.heal();
+  assert.deepEqual(team.access, { ada: 'editor', ben: 'admin', cleo: 'admin' });
+  team.run.judge();
+});
+
+test('AX-113 a reader that leaves while nobody is online waits until a member can hear of it', () => {
+  const team = new Team('2');
+  const { sim } = team.run;
+  team.play('enable ada', 'invite cleo reader');
+  team.heal();
+  team.play('stop ada', 'stop ben');
+  sim.run(SETTLE_MS);
+  assert.equal(team.ask('cleo', { kind: 'leave', force: false }), 'departing');
+  sim.run(SETTLE_MS);
+  assert.equal(sim.member('cleo').team?.departed, undefined);
+  team.heal();
+  assert.equal(sim.member('ada').team?.roster.get('cleo')?.status, 'left');
+});
