@@ -53,7 +53,7 @@ export class CollectionEpoch {
   minEpoch = 0;
   /** The store was copied or restored, and has not been checked against the team since. */
   wasRestored = false;
-  /** The highest `minEpoch` that a sure peer has reported to this store as a reader's copy, and when one last did. */
+  /** The highest `minEpoch` that the team has reported to this store as a reader's copy, and when it last did. */
   teamMinEpoch = 0;
   teamReportedMs = Number.NEGATIVE_INFINITY;
   /** Called when this store is confirmed not to have missed a tombstone collection (state `sure`). */
@@ -71,6 +71,8 @@ export class CollectionEpoch {
   readonly #peerMinEpochs = new Map<MemberId, number>();
   /** When each peer began reporting a `minEpoch` above our epoch without our signature. */
   readonly #unsigned = new Map<MemberId, number>();
+  /** When each peer that is not sure last reported to this store as a reader's copy. */
+  readonly #unsureReportMs = new Map<MemberId, number>();
   #isCatchingUp = false;
 
   constructor(kernel: Kernel, team: TeamState) {
@@ -133,12 +135,7 @@ export class CollectionEpoch {
       return;
     }
     // A reader's copy misses collections as a matter of course. `readers/reader-role.ts` then aligns it.
-    if (this.#team.isCopyOnly) {
-      if (!isSure) return;
-      this.teamMinEpoch = Math.max(this.teamMinEpoch, minEpoch);
-      this.teamReportedMs = this.#kernel.now.nowMs;
-      return this.#becomeSure();
-    }
+    if (this.#team.isCopyOnly) return this.#receiveAsCopy(from, minEpoch, isSure);
     if (isSure && minEpoch <= this.readEpoch) this.ownWrites.recordContact(from);
     this.#catchUp(from, minEpoch);
     if (this.isSure) return;
@@ -146,6 +143,21 @@ export class CollectionEpoch {
     // If no member is in the `sure` state, the store with the highest epoch defines the team's state.
     const isLatest = this.#team.peers().every((peer) => (this.#peerMinEpochs.get(peer) ?? Infinity) <= this.readEpoch);
     if ((isSure && minEpoch <= this.readEpoch) || isLatest) this.#becomeSure();
+  }
+
+  /** If no peer is sure, as when all were readers, a promoted device goes by the reports of all of them. */
+  #receiveAsCopy(from: MemberId, minEpoch: number, isSure: boolean): void {
+    const { access, self } = this.#team;
+    if (!isSure && access.isReader(self)) return;
+    const { nowMs } = this.#kernel.now;
+    this.teamMinEpoch = Math.max(this.teamMinEpoch, minEpoch);
+    if (isSure) this.#unsureReportMs.delete(from);
+    else this.#unsureReportMs.set(from, nowMs);
+    const times = this.#team.peers().map((peer) => this.#unsureReportMs.get(peer) ?? Number.NEGATIVE_INFINITY);
+    const reportedMs = isSure ? nowMs : Math.min(nowMs, ...times);
+    if (reportedMs <= this.teamReportedMs) return;
+    this.teamReportedMs = reportedMs;
+    this.#becomeSure();
   }
 
   /**

@@ -110,7 +110,8 @@ export class ReaderRole {
       this.#promotedMs = undefined;
     }
     if (this.#stored.isCopyOnly) this.#parts.members.rejoin();
-    if (demotion === undefined || this.#isTicking) return;
+    // The log may have no demotion any more, if a concurrent statement has made it void.
+    if (this.#stored.demotion === '' || this.#isTicking) return;
     this.#isTicking = true;
     this.#kernel.after(0, () => this.#tick());
   }

@@ -337,3 +337,36 @@ test('AX-113 a reader that leaves while nobody is online waits until a member ca
   team.heal();
   assert.equal(sim.member('ada').team?.roster.get('cleo')?.status, 'left');
 });
+
+test('AX-114 two promoted readers without another member take writes again', () => {
+  const team = new Team('2');
+  team.play('put ada cart milk', 'enable ada', 'grant ben reader');
+  const grants = [
+    ['ada', 'ben', 'admin'],
+    ['ada', 'ada', 'reader'],
+    ['ben', 'ada', 'admin'],
+  ] as const;
+  for (const [by, member, access] of grants) {
+    team.run.sim.run(20);
+    assert.equal(team.ask(by, { kind: 'grant', member, access }), 'granted');
+  }
+  team.heal();
+  assert.equal(team.play('put ada list eggs')?.kind, 'written');
+  team.run.judge();
+});
+
+test('AX-114 a device whose demotion turns out void takes writes again, even after a restart', () => {
+  const team = new Team('3');
+  team.play('enable ada', 'grant ben admin', 'partition ada cleo / ben', 'grant ben reader by=ben');
+  team.play('grant ada editor by=ada');
+  team.run.faults.mend();
+  const ben = team.run.sim.member('ben');
+  for (let waitedMs = 0; waitedMs < SETTLE_MS && ben.access !== 'admin'; waitedMs += 5) team.run.sim.run(5);
+  team.run.sim.run(20);
+  assert.deepEqual([ben.access, ben.team?.isCopyOnly], ['admin', true]);
+  ben.stop();
+  ben.start();
+  team.heal();
+  assert.equal(team.play('put ben list eggs')?.kind, 'written');
+  team.run.judge();
+});
