@@ -4,7 +4,7 @@
  */
 import type { SimMember } from './member.ts';
 import type { Undo } from './network.ts';
-import { isForgotten, isHeldElsewhere, isOwnedElsewhere } from './other-copies.ts';
+import { isForgotten, isHeldElsewhere, isOwnedElsewhere, isRepairable } from './other-copies.ts';
 import type { Simulator } from './simulator.ts';
 import type { FaultStep } from './step.ts';
 import type { FaultKind } from './fault-kinds.ts';
@@ -69,7 +69,7 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
     for (let turn = 0; turn < amount && keys.length > 0; turn += 1) {
       const key = random.pick(keys);
       // Damage only keys that can be repaired. A key restored from a backup may already be gone from all other members.
-      if (isOwnedElsewhere(sim, member, key) && !isForgotten(sim, member, key)) member.disk.flip(key);
+      if (isRepairable(sim, member, key) && !isForgotten(sim, member, key)) member.disk.flip(key);
     }
     return NOTHING;
   },

@@ -28,15 +28,31 @@ export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
  * True if another owner has the key. A fallback's copy does not count, because it is dropped once the owner's tree
  * matches.
  */
-export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: string): boolean {
+export function isOwnedElsewhere(
+  sim: Simulator,
+  member: SimMember,
+  keyId: string,
+  among: readonly SimMember[] = [...sim.members.values()],
+): boolean {
   const ref = member.disk.objects.get(keyId)?.ref;
   if (ref === undefined) return false;
   return isCopied(
     sim,
     member,
     keyId,
-    [...sim.members.values()].filter((other) => staysOwner(sim, other, ref)),
+    among.filter((other) => staysOwner(sim, other, ref)),
   );
+}
+
+/** Like `isOwnedElsewhere`, but ignores copies that a demoted device would keep and not hand over. */
+export function isRepairable(sim: Simulator, member: SimMember, keyId: string): boolean {
+  const mayKeep = ({ name, disk }: SimMember): boolean => {
+    const [isForced, bytes] = [sim.toDemote.get(name), disk.objects.get(keyId)?.bytes];
+    if (isForced === undefined || bytes === undefined || disk.damaged.has(keyId)) return false;
+    return isForced || decoded(bytes).siblings.some(({ writtenBy }) => writtenBy === name);
+  };
+  const sources = [...sim.members.values()].filter((other) => !mayKeep(other));
+  return isOwnedElsewhere(sim, member, keyId, sources);
 }
 
 /**

@@ -156,7 +156,12 @@ export class Run {
   }
 
   schedule(steps: readonly Step[]): void {
-    for (const step of steps) this.sim.queue.at(step.atMs, () => this.perform(step));
+    const { queue, toDemote } = this.sim;
+    for (const step of steps) {
+      queue.at(step.atMs, () => this.perform(step));
+      if (step.type === 'access' && step.kind === 'grant' && step.access === 'reader')
+        toDemote.set(step.member, step.force || toDemote.get(step.member) === true);
+    }
   }
 
   /** Heals all faults and runs the progress, liveness and judgement phases. */

@@ -107,6 +107,8 @@ export class Simulator {
   readonly gone = new Set<string>();
   /** Names of members that were ever to become readers. */
   readonly readers = new Set<string>();
+  /** The members that the plan demotes to readers, and whether it does so by force. */
+  readonly toDemote = new Map<string, boolean>();
   /** True once a member has joined, left or changed weight. */
   hasRingChanged = false;
   readonly #founders: readonly MemberRecord[];
