@@ -481,7 +481,7 @@ test('the doctor’s output contains no control characters', async () => {
 test('invites can be listed and withdrawn, and members are shown with their six words', async () => {
   const asked: string[] = [];
   const invites = [
-    { inviteId: '00ff00ff00ff00ff', madeAt: 'then', expiresAt: 'later', used: null },
+    { inviteId: '00ff00ff00ff00ff', madeAt: 'then', expiresAt: 'later', used: null, access: 'reader' },
     {
       inviteId: '11',
       madeAt: null,
@@ -498,7 +498,10 @@ test('invites can be listed and withdrawn, and members are shown with their six 
   };
   await withMember(answer, async (dir) => {
     const listed = await run(dir, 'invite', '--list');
-    assert.match(listed.out, /00ff00ff00ff00ff +open +then +later +-\n11 +used by Ben on Hall +- +later +now\n$/);
+    assert.match(
+      listed.out,
+      /00ff00ff00ff00ff +open +then +later +- +reader\n11 +used by Ben on Hall +- +later +now +-\n$/,
+    );
     assert.equal((await run(dir, 'invite', '--withdraw', '00ff00ff00ff00ff')).code, 0);
     assert.match((await run(dir, 'members', '--words')).out, /Desk \(this device\) +Ada +apple river +m1/);
     assert.match((await run(dir, 'members')).out, /founder/);
@@ -800,7 +803,9 @@ test('CL-166 each command has help, and starts nothing', async () => {
   assert.equal((await run(dir, 'help', 'fly')).code, 1);
   const told = Object.values(COMMAND_HELP).flatMap((command) => ('options' in command ? command.options : []));
   assert.deepEqual(
-    Object.keys(OPTIONS).filter((name) => !['data-dir', 'json'].includes(name) && !told.some((one) => one === name)),
+    Object.keys(OPTIONS).filter(
+      (name) => !['data-dir', 'team', 'json'].includes(name) && !told.some((one) => one === name),
+    ),
     [],
   );
 });

@@ -452,9 +452,10 @@ test('BK-106 an export includes hints for other devices', async () => {
     siblings: [sibling],
   });
   await store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'hinted', 8), object }]);
-  // A hint for a key that is also stored locally yields one record.
+  // A hint yields no further record if the local copy includes it.
   await commitText(store, { bucket: 'notes', key: 'own', text: 'kept', partitions: 8 });
-  await store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'own', 8), object }]);
+  const ref = keyRef('notes', 'own', 8);
+  await store.commit([{ kind: 'hint', target: 'away', ref, object: (await store.read(ref)) ?? assert.fail() }]);
   await store.close();
   const records = (await openStoredRecords(dir)) ?? assert.fail();
   let lines = '';
