@@ -62,11 +62,12 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   trash: {
     words: '[BUCKET [KEY]]',
     does: 'count what is in the Trash, and name the devices that an emptying waits for',
+    options: ['bucket', 'key'],
   },
   'empty-trash': {
     words: '[BUCKET [KEY]]',
     does: 'remove deleted keys and their versions for good, on every device',
-    options: ['yes'],
+    options: ['bucket', 'key', 'yes'],
   },
   space: { words: '', does: 'show what takes the space, on this device and in the team' },
   mv: {
@@ -284,7 +285,7 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   json: ['', 'print what the HTTP API answers'],
   file: ['F', 'read from this file, or write to it'],
   type: ['T', 'content type, such as text/markdown'],
-  key: ['COLUMN', 'the column that names the records'],
+  key: ['K', 'the key; in an import, the column that names the records'],
   undo: ['ID', 'take back an import of files; the import prints its ID'],
   sheet: ['NAME', 'the sheet of the workbook; --dry-run lists them'],
   'header-row': ['N', 'the row with the headings, or 0 for none'],

@@ -31,6 +31,8 @@ export async function holdsFiles(path: string): Promise<boolean> {
 
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
   const { dryRun, fallback } = call;
+  for (const option of ['key', 'sheet', 'header-row'])
+    if (call.given.includes(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
   const body = JSON.stringify({ bucket, prefix: call.option('prefix'), paths: [resolve(path)], dryRun, fallback });
   const started = (await call.client.json({ method: 'POST', path: at('imports'), body })) as FileImport;
   const ended = await follow(call, started);

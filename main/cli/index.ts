@@ -1,7 +1,7 @@
 /** `ringleaf COMMAND …`: runs one command and ends with its exit code. */
 import { readFileSync } from 'node:fs';
 import { CliError, type ExitCode } from './exit-codes.ts';
-import { closestCommand, helpOf, helpTopic, optionsOf, OVERVIEW, usageOf, wordsMax, type CommandName } from './help.ts';
+import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax, type CommandName } from './help.ts';
 import type { Invocation } from './invocation.ts';
 
 type Command = (call: Invocation) => Promise<ExitCode>;
@@ -102,17 +102,16 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   if (name === 'start') return (await import('../member/start.ts')).start(rest, process.env);
   if (!isCommand(name)) return noCommand(name);
   try {
-    const [command, { hintOf, invocationOf }] = await Promise.all([COMMANDS[name](), import('./invocation.ts')]);
+    const [command, { invocationOf }, { checkStrayOptions }] = await Promise.all([
+      COMMANDS[name](),
+      import('./invocation.ts'),
+      import('./stray-options.ts'),
+    ]);
     const call = await inChosenTeam(invocationOf(name, rest, process.env));
-    const useless = call.given.filter((option) => !optionsOf(name).some((known) => known === option));
-    // Ignoring these options would write more than the user intended.
-    const guarding = useless.find((option) => option === 'dry-run' || (option === 'context' && name === 'import'));
-    if (guarding !== undefined) throw new CliError(1, `"${name}" has no --${guarding}; nothing was done`);
     const surplus = call.words[wordsMax(name)];
     if (surplus !== undefined)
       throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
-    for (const option of useless)
-      call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(name, option)}`);
+    checkStrayOptions(name, call);
     return await command(call);
   } catch (error) {
     return report(error, name, rest);

@@ -122,10 +122,18 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
 
 export async function importAll(call: Invocation): Promise<ExitCode> {
   const undone = call.option('undo');
-  if (undone !== undefined) return undoImport(call, undone);
+  if (undone !== undefined) {
+    const part = call.given.find((option) => option === 'key' || option === 'prefix');
+    if (part !== undefined)
+      throw new CliError(1, `--undo takes back a whole import, and has no --${part}; nothing was done`);
+    return undoImport(call, undone);
+  }
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
   const bucket = call.option('bucket');
-  if (bucket === undefined && isDailyBackup(file)) return showImport(call, await restoreRequest(call, file));
+  if (bucket === undefined && isDailyBackup(file)) {
+    requireWholeBackup(call);
+    return showImport(call, await restoreRequest(call, file));
+  }
   if (file !== '-' && (await holdsFiles(file))) {
     if (bucket !== undefined) return importFiles(call, file, bucket);
     throw new CliError(1, `files go into a bucket: import ${shellWord(file)} --bucket BUCKET`);
@@ -133,19 +141,22 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   if (SHEET_NAME.test(file) && bucket === undefined)
     throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
   const body = file === '-' ? process.stdin : await openFile(file);
-  if (bucket === undefined) return importNamed(call, body);
+  if (bucket === undefined) return importBackup(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
   if (file === '-')
-    return importNamed(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
+    return importBackup(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
   for await (const piece of backupOf(bucket, body, 'nothing was written')) void piece;
-  return importNamed(call, await openFile(file));
+  return importBackup(call, await openFile(file));
 }
 
-/** Imports a backup, whose lines name their own buckets and keys. */
-function importNamed(call: Invocation, body: Readable): Promise<ExitCode> {
-  if ([undefined, KEY_NAME].includes(call.option('key'))) return importBackup(call, body);
-  body.destroy();
-  throw new CliError(1, 'the lines of a backup name their keys, so it takes no --key; nothing was written');
+/** @throws CliError (exit 1) for an option that asks for a part of a backup, whose lines name their own keys. */
+function requireWholeBackup(call: Invocation): void {
+  const hasKey = (call.option('key') ?? KEY_NAME) !== KEY_NAME;
+  if (hasKey || call.option('prefix'))
+    throw new CliError(
+      1,
+      `the lines of a backup name their keys, so it takes no --${hasKey ? 'key' : 'prefix'}; nothing was written`,
+    );
 }
 
 /** Detects a backup by its leading brace, without consuming the stream. */
@@ -165,6 +176,12 @@ async function beginsAsJson(body: Readable): Promise<boolean> {
 }
 
 async function importBackup(call: Invocation, body: Readable): Promise<ExitCode> {
+  try {
+    requireWholeBackup(call);
+  } catch (error) {
+    body.destroy();
+    throw error;
+  }
   if (call.findsRespelled) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');

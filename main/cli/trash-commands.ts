@@ -68,7 +68,15 @@ async function contentsOf(call: Invocation): Promise<TrashContents> {
   return (await call.client.json({ path: at('trash'), query: scopeOf(call) })) as TrashContents;
 }
 
-function scopeOf({ words: [bucket, key] }: Invocation): Readonly<Record<string, string | undefined>> {
+/** @throws CliError (exit 1) if an argument and an option name different things. */
+function scopeOf(call: Invocation): Readonly<Record<string, string | undefined>> {
+  const [bucket, key] = (['bucket', 'key'] as const).map((name, index) => {
+    const word = call.words[index];
+    const option = call.option(name);
+    if (word !== undefined && option !== undefined && word !== option)
+      throw new CliError(1, `"${word}" and --${name} ${option} are both given; nothing was done`);
+    return word ?? option;
+  });
   return { bucket, key };
 }
 

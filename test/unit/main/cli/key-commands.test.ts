@@ -91,6 +91,57 @@ test('CL-187 a read-only command warns about --context and ignores it', async ()
   });
 });
 
+test('CL-189 a command that changes many things refuses a narrowing option that it lacks', async () => {
+  const asked: unknown[] = [];
+  await withMember(
+    ({ url }, response) => response.end(JSON.stringify(asked.push(url))),
+    async (dir) => {
+      for (const line of [
+        'restore notes --at 2026-12-20 --key a.txt',
+        'empty-trash notes --yes --prefix old/',
+        'empty-trash notes --yes --bucket scratch',
+        'del-all notes a --bucket scratch',
+        'mv a x/ b y/ --folder --limit 1',
+        'export notes --prefix public/',
+        'invite --bucket notes',
+        'jobs undo 1 --key a.txt',
+        'import - --bring-back --prefix old/',
+        'import --undo 1 --prefix old/',
+        'import old.jsonl.age --key a.txt',
+      ]) {
+        const { code, err } = await run(dir, ...line.split(' '));
+        assert.deepEqual([code, /nothing was (?:done|written)/.test(err)], [1, true], `${line}: ${err}`);
+        assert.ok(err.includes(line.split(' ').at(-2) ?? ''), err);
+      }
+    },
+  );
+  assert.deepEqual(asked, []);
+});
+
+test('CL-189 the Trash commands obey --bucket and --key, and harmless options stay warnings', async () => {
+  const asked: string[] = [];
+  const answer = { items: 0, bytes: 0, emptied: { items: 0, bytes: 0 }, emptying: null, id: '1', failures: [] };
+  await withMember(
+    ({ method, url }, response) => {
+      asked.push(`${method} ${url}`);
+      response.end(JSON.stringify(answer));
+    },
+    async (dir) => {
+      for (const [line, request, warning] of [
+        ['empty-trash --bucket scratch --yes', 'DELETE /v1/trash?bucket=scratch', ''],
+        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', 'has no --w'],
+        ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch', ''],
+        ['del-all notes a --bucket notes', 'POST /v1/deletions', 'has no --bucket'],
+        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', 'has no --yes'],
+      ] as const) {
+        asked.length = 0;
+        const { code, err } = await run(dir, ...line.split(' '));
+        assert.deepEqual([code, asked[0], /has no --\w+/.exec(err)?.[0] ?? err], [0, request, warning]);
+      }
+    },
+  );
+});
+
 test('CL-187 restore warns of options that belong to its other mode', async () => {
   await withMember(
     (request, response) => {
