@@ -6,7 +6,8 @@ import { languageOf } from '../content-type.ts';
 import { readRecord, type RecordField } from '../fields/record.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { linksIn } from './field-links.ts';
-import { frontMatterEnd, frontMatterList, frontMatterTags } from './front-matter.ts';
+import { aliasesOf, frontMatterFields, tagsOf } from './front-matter-fields.ts';
+import { frontMatterEnd } from './front-matter.ts';
 import { addressIn, bare } from './link-at.ts';
 import { normalizeLabel } from './markdown-definitions.ts';
 import { MARKDOWN_EXTENSIONS } from './markdown.ts';
@@ -98,11 +99,12 @@ export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly li
   const start = text.startsWith('\uFEFF') ? 1 : 0;
   const end = start + frontMatterEnd(text.slice(start));
   const front = text.slice(start, end);
+  const fields = /tag|alias/i.test(front) ? frontMatterFields(source.slice(start, end).replaceAll(/\r\n?/g, '\n')) : [];
   const body = scanBody(text.slice(end), end);
   return {
     links: [...frontMatterLinks(front, start), ...body.links],
-    aliases: frontMatterList(front, ['aliases', 'alias']),
-    tags: [...frontMatterTags(front), ...body.tags],
+    aliases: fields.flatMap(aliasesOf),
+    tags: [...fields.flatMap(tagsOf), ...body.tags],
   };
 }
 

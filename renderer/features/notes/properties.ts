@@ -1,5 +1,5 @@
 /** Reads the lines of a note's front matter for display, with tags as tags and timestamps in the user's format. */
-import { frontMatterList, frontMatterTags } from '../../../main/shared/links/front-matter.ts';
+import { frontMatterFields, tagsOf, type FrontMatterField } from '../../../main/shared/links/front-matter-fields.ts';
 import { dateFormat } from '../../ui/date-format.ts';
 import { t } from './messages.ts';
 
@@ -17,28 +17,40 @@ export interface Property {
 const FIELDS = ['tags', 'created', 'updated', 'source', 'author', 'reminder', 'color'] as const;
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** Returns one entry for each line. It is `undefined` unless the line is a field or an item of a field's list. */
+/** Returns one entry for each line. It is `undefined` unless a field or an item of a field's list begins there. */
 export function propertiesOf(frontMatter: string): readonly (Property | undefined)[] {
-  let field = '';
+  const fields = frontMatterFields(frontMatter);
+  let next = 0;
   return frontMatter.split('\n').map((line) => {
-    const [lead, name] = /^(?:([\p{L}\p{N}_][^:]*):(?:[ \t]+|$)|\s*-[ \t]+)/u.exec(line) ?? [];
-    if (lead === undefined) return undefined;
-    field = name ?? field;
-    const value = line.slice(lead.length);
-    const known = FIELDS.find((one) => one === name);
-    const tags = frontMatterTags(`${field}: ${value}`);
-    return {
-      label: known === undefined ? (name ?? '') : t(`property_${known}`),
-      valueAt: lead.length,
-      tags,
-      text: textOf(value),
-    };
+    const from = next;
+    const to = from + line.length;
+    next = to + 1;
+    const field = fields.findLast((one) => one.from <= to);
+    return field && propertyIn(field, from, to);
   });
 }
 
-function textOf(value: string): string | undefined {
-  if (TIMESTAMP.test(value) && !Number.isNaN(Date.parse(value)))
-    return dateFormat({ dateStyle: 'medium', timeStyle: 'short' }).format(new Date(value));
-  const isQuotedOrList = /^(?:".*"|'.*'|\[(?!\[).*\])$/.test(value);
-  return isQuotedOrList ? frontMatterList(`value: ${value}`, ['value']).join(', ') : undefined;
+/** @param from,to The offsets of one line. */
+function propertyIn(field: FrontMatterField, from: number, to: number): Property | undefined {
+  const { name, isList } = field;
+  const items = field.items.filter((item) => item.from >= from && item.to <= to);
+  const [first] = items;
+  const hasName = field.from >= from;
+  const valueFrom = hasName ? Math.min(field.valueFrom, to) : first?.from;
+  if (valueFrom === undefined) return undefined;
+  const known = FIELDS.find((one) => one === name);
+  const label = known === undefined ? name : t(`property_${known}`);
+  const text = items.map((item) => item.text).join(', ');
+  const isAsWritten = first === undefined || (!first.isQuoted && (!isList || (!hasName && items.length === 1)));
+  return {
+    label: hasName ? label : '',
+    valueAt: valueFrom - from,
+    tags: tagsOf({ name, items }),
+    text: timeOf(text) ?? (isAsWritten ? undefined : text),
+  };
+}
+
+function timeOf(text: string): string | undefined {
+  if (!TIMESTAMP.test(text) || Number.isNaN(Date.parse(text))) return undefined;
+  return dateFormat({ dateStyle: 'medium', timeStyle: 'short' }).format(new Date(text));
 }

@@ -90,6 +90,26 @@ test('NT-21 links, aliases and tags come from text, front matter and fields, but
   assert.deepEqual(scanned('[[plain]] #text', 'text/plain'), { links: [], aliases: [], tags: [] });
 });
 
+test('NT-21 front matter is read as YAML', () => {
+  for (const [front, tags, aliases = []] of [
+    ['tags: [oak, pine] # later', ['oak', 'pine']],
+    ['tags:\nRäume:\n  - Halle\n  - Lager', []],
+    ['tags:\nsee also:\n- one', []],
+    ['tags: [oak,\n  pine,\n  ash]', ['oak', 'pine', 'ash']],
+    ['tags:\n  - oak # hard\n  # - pine\n  - "#ash"', ['oak', 'ash']],
+    ['"Tags": oak, pine ash\nalias: Saw, Drill', ['oak', 'pine', 'ash'], ['Saw', 'Drill']],
+    ['tags: null\naliases: [1.10, true, "A\\u00e9, b"]', [], ['1.10', 'true', 'Aé, b']],
+    ['shelf:\n  tags: [inner]\nnote: |\n  tags: text', []],
+    ['woods: &woods [oak]\ntags: *woods', ['oak']],
+    ['title: Saw: a manual\ntags: [oak]\nprice: "12\naliases:\n- Saw', ['oak'], ['Saw']],
+    [`deep: ${'['.repeat(5_000)}\ntags: [oak]`, ['oak']],
+  ] as const)
+    for (const lineEnd of ['\n', '\r\n']) {
+      const found = scanned(`---\n${front}\n---\nText`.replaceAll('\n', lineEnd));
+      assert.deepEqual([found.tags, found.aliases], [tags, aliases], front.slice(0, 80));
+    }
+});
+
 test('NT-21 a line of thousands of links is scanned whole, and unclosed ones take linear time', () => {
   const line = Array.from({ length: 3_000 }, (_, at) => `![[a ${at}]] [b](c${at})`).join(' ');
   assert.equal(scanned(line).links.length, 6_000);

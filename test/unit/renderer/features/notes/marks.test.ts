@@ -75,7 +75,17 @@ test('IM-106 front matter shows as properties, except at the cursor', () => {
     ),
     ['Tags||', '|a|', '|b,c|b c', 'size||', 'to||x, y, z', 'up||'],
   );
-  assert.match(propertiesOf('created: 2024-03-15T12:00:00Z')[0]?.text ?? '', /Mar.* 2024/);
+  assert.match(propertiesOf('---\ncreated: 2024-03-15T12:00:00Z\n---')[1]?.text ?? '', /Mar.* 2024/);
+});
+
+test('IM-106 properties follow YAML across comments and line breaks', () => {
+  const lines = ['tags: [oak, # hard', '  pine] # later', 'tag:', 'Räume:', '  - Halle', 'note: |', '  tags: no'];
+  assert.deepEqual(
+    propertiesOf(`---\n${lines.join('\n')}\n---`)
+      .slice(1, -1)
+      .map((one) => one && [one.label, one.valueAt, one.tags.join()]),
+    [['Tags', 6, 'oak'], ['', 2, 'pine'], ['tag', 4, ''], ['Räume', 6, ''], ['', 4, ''], ['note', 6, ''], undefined],
+  );
 });
 
 test('NT-2 each kind of line gets its style', () => {
