@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import type { StoreIdentity } from '../p2p/ports.ts';
 import { type Database, type Operation, putOperation } from './level/database.ts';
 import { familyRange, systemKey } from './base/keyspace.ts';
-import { placeMarker, prepareMarker, readMarker } from './marker-file.ts';
+import { placeMarker, prepareMarker, readMarker, withBirthTimeOf } from './marker-file.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 
 const IDENTITY_KEY = systemKey('identity');
@@ -118,7 +118,9 @@ async function remember(
   const saved = { ...identity, marker: prepareMarker(dir, text), formerMarker };
   await database.write([identityOperation(saved)]);
   placeMarker(dir);
-  return saved;
+  const placed = { ...saved, marker: readMarker(dir) ?? saved.marker };
+  if (placed.marker !== saved.marker) await database.write([identityOperation(placed)]);
+  return placed;
 }
 
 export function identityOperation(saved: SavedIdentity): Operation {
@@ -148,6 +150,8 @@ async function isDamaged(database: Database): Promise<boolean> {
 }
 
 /** Whether this directory is a copy, or an older state, of the one that was last open. */
-function isCopied(before: SavedIdentity, marker: string | undefined): boolean {
-  return marker === undefined || (before.marker !== marker && before.formerMarker !== marker);
+function isCopied({ marker, formerMarker }: SavedIdentity, found: string | undefined): boolean {
+  // An earlier release, or a crash after the rename, leaves an inherited birth time unrecorded.
+  const inherited = marker && formerMarker && withBirthTimeOf(marker, formerMarker);
+  return found === undefined || ![marker, formerMarker, inherited].includes(found);
 }

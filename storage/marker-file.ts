@@ -10,19 +10,23 @@
  * them without making a copy.
  *
  *     write and sync the next file ── save both markers in the database ── rename the next file into place
+ *
+ * A rename can change a file's inode (FAT) or birth time (NTFS). The database then saves the marker again.
  */
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, statSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const FILE = 'ringleaf-store';
 const NEXT = 'ringleaf-store.next';
+/** The position of the file's birth time in a marker. */
+const BIRTH_TIME_FIELD = 3;
 
 /** Returns the marker as one opaque string, or `undefined` if there is no marker file. */
 export function readMarker(dir: string): string | undefined {
   return markerOf(join(dir, FILE));
 }
 
-/** Durably writes the next marker file. Returns the value that `readMarker` will return after `placeMarker`. */
+/** Durably writes the next marker file. Returns the marker that it has before the rename. */
 export function prepareMarker(dir: string, text: string): string | undefined {
   const path = join(dir, NEXT);
   const file = openSync(path, 'w', 0o600);
@@ -38,6 +42,14 @@ export function prepareMarker(dir: string, text: string): string | undefined {
 /** Call this after the database has saved both markers, so that either file is valid after a crash. */
 export function placeMarker(dir: string): void {
   renameSync(join(dir, NEXT), join(dir, FILE));
+}
+
+/** Returns the marker of a file that has inherited the birth time of the file that it replaced, as on NTFS. */
+export function withBirthTimeOf(marker: string, replaced: string): string {
+  return marker
+    .split(' ')
+    .with(BIRTH_TIME_FIELD, replaced.split(' ')[BIRTH_TIME_FIELD] ?? '')
+    .join(' ');
 }
 
 function markerOf(path: string): string | undefined {
