@@ -24,7 +24,7 @@ export type MirrorAnswer = 'delete' | 'restore';
 export interface Mirror {
   readonly bucket: string;
   readonly dir: string;
-  /** `paused`: see `question`. `failed`: see `error`; the member keeps trying. */
+  /** `paused`: see `question`. `failed`: a pass or some changes failed, see `error`; the member keeps trying. */
   readonly state: 'syncing' | 'synced' | 'paused' | 'failed';
   /** The files that are linked to a key, including conflict copies. */
   readonly files: number;

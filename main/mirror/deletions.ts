@@ -21,6 +21,23 @@ export function keysGone({ ledger }: Workspace, missing: readonly Entry[]): read
   return [...new Set(missing.map(({ key }) => key))].filter((key) => ledger.of(key).every((one) => gone.has(one)));
 }
 
+/**
+ * Forgets the missing paths that are another spelling of a linked file, so that their keys get files of their own.
+ * Earlier releases linked such a file to two keys.
+ */
+export async function unlinkAliases({ disk, ledger, changed }: Workspace, missing: readonly Entry[]): Promise<void> {
+  if (missing.length === 0) return;
+  const gone = new Set(missing);
+  const linked = new Set(ledger.entries.filter((one) => one.role !== 'aside' && !gone.has(one)).map(({ id }) => id));
+  const drop: string[] = [];
+  for (const { path, key, id } of missing) {
+    if (!linked.has(id) || (await disk.stat(path))?.kind !== 'file') continue;
+    drop.push(path);
+    changed.add(key);
+  }
+  await ledger.commit({ drop });
+}
+
 export function areTooMany(space: Workspace, keys: readonly string[]): boolean {
   if (keys.length === 0) return false;
   const { ledger } = space;

@@ -17,7 +17,7 @@ export interface Stat {
 
 /** Paths are relative to the mirror's root, which is `''`, and have `/` between segments. */
 export interface Disk {
-  /** Follows no link. Returns `undefined` if nothing has this path. */
+  /** Follows no link. Returns `undefined` if nothing has this path. The disk may accept another spelling of a name. */
   stat(path: string): Promise<Stat | undefined>;
   list(folder: string): Promise<readonly string[]>;
   /** `end` is exclusive. */

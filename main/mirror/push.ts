@@ -21,6 +21,7 @@ import { HISTORY_KEYS } from '../engine/groups.ts';
 import { hashOfBytes, hashOfChunks } from '../formats/content-hash.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
+import { exactStat } from './tree.ts';
 import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
@@ -163,7 +164,7 @@ async function upload({ bucket, disk, team, ledger }: Workspace, file: Entry): P
 
 async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | Change> {
   const read = await readIfReachable(space, entry.key);
-  if ((await space.disk.stat(entry.path))?.kind === 'file') {
+  if ((await exactStat(space.disk)(entry.path))?.kind === 'file') {
     space.tree.touch(entry.path);
     return {};
   }

@@ -63,7 +63,7 @@ export class Runner {
   get info(): Mirror {
     const { bucket, dir } = this.settings;
     const { report } = this.#sync;
-    const error = this.#error;
+    const error = this.#error ?? report.error;
     const state = report.question ? 'paused' : error ? 'failed' : this.#isBusy ? 'syncing' : 'synced';
     return { bucket, dir, state, ...report, ...(error && { error }) };
   }

@@ -120,13 +120,13 @@ async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isO
   const { name, old, next, modified } = swap;
   const [drop, set]: [string[], Entry[]] = [[], []];
   if (old !== undefined) {
-    await look(space, old.path);
+    await look(space, old.path, swap);
     if (isAside && isOvertaken !== true) drop.push(old.path);
     if (isAside && !(isPlaced && isRename(swap)))
       set.push({ ...old, path: pathIn(space, ASIDE + name), role: 'aside', stamp: '' });
   }
   if (next !== undefined) {
-    const stat = await look(space, next.path);
+    const stat = await look(space, next.path, swap);
     const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
     if (isPlaced) set.push({ ...next, stamp: isIntact ? stat.stamp : '' });
   }
@@ -158,7 +158,8 @@ async function makeParents(space: Workspace, path: string): Promise<void> {
   let stat = await space.disk.stat(folder);
   if (stat === undefined) {
     await space.disk.makeFolder(folder);
-    stat = await look(space, folder);
+    stat = await space.disk.stat(folder);
+    space.tree.note(folder, stat);
     // The scan starts watching the new folder.
     space.tree.touch(folder);
   }
@@ -167,9 +168,11 @@ async function makeParents(space: Workspace, path: string): Promise<void> {
   throw new ApiError('BAD_REQUEST', t.phrase('notAFolder', { dir: folder }));
 }
 
-async function look({ disk, tree }: Workspace, path: string): Promise<Stat | undefined> {
+/** Records what is at a path. A file other than the expected ones may have another spelling, so it causes a scan. */
+async function look({ disk, tree }: Workspace, path: string, { old, next }: Swap): Promise<Stat | undefined> {
   const stat = await disk.stat(path).catch(() => undefined);
   tree.note(path, stat);
+  if (stat !== undefined && stat.id !== old?.id && stat.id !== next?.id) tree.touch();
   return stat;
 }
 

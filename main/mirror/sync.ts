@@ -12,7 +12,7 @@ import { Semaphore } from '../files/semaphore.ts';
 import { hashOfChunks } from '../formats/content-hash.ts';
 import { splitExtension } from '../formats/name-type.ts';
 import { t } from '../shared/messages/mirror.ts';
-import { areTooMany, deleteMissing, keysGone, undeleteRecent } from './deletions.ts';
+import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { Ledger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { isCopyName, isTemporary, nameOf, Names } from './names.ts';
@@ -23,8 +23,8 @@ import { newEntry, push, recoverWrites, type Save } from './push.ts';
 import { findRenames, moveKeys, renamed } from './renames.ts';
 import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged } from './swaps.ts';
-import { Tree, type Found } from './tree.ts';
-import { advanceMarker, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
+import { exactStat, Tree, type Found } from './tree.ts';
+import { advanceMarker, failureOf, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
 
 /** A save or a rename has ended when nothing has changed for this long. */
 export const SETTLE_MS = 1_000;
@@ -82,7 +82,7 @@ export class Sync {
     return this.#isSettling;
   }
 
-  get report(): Pick<Mirror, 'files' | 'conflicts' | 'problems' | 'problemCount' | 'question'> {
+  get report(): Pick<Mirror, 'files' | 'conflicts' | 'problems' | 'problemCount' | 'question' | 'error'> {
     const { ledger, tree, unstored, unfetched } = this.#space;
     const problems: MirrorProblem[] = [];
     for (const [name, { error }] of [...unstored.all, ...unfetched.all]) problems.push({ name, ...error });
@@ -91,12 +91,14 @@ export class Sync {
       problems.push({ name: '', ...describe(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
     const files = ledger.entries.filter(({ role }) => role !== 'aside');
     const { reason, paths = [] } = this.#question ?? {};
+    const error = reason === undefined ? failureOf(this.#space) : undefined;
     return {
       files: files.length,
       conflicts: files.filter(({ role }) => role === 'copy').length,
       problems: problems.slice(0, PROBLEMS_MAX),
       problemCount: problems.length,
       ...(reason && { question: { reason, files: paths.length, examples: paths.slice(0, EXAMPLES_MAX) } }),
+      ...(error && { error }),
     };
   }
 
@@ -184,9 +186,10 @@ export class Sync {
       [marker, generation] = [space.newId(), undefined];
       await makeMarker(disk, marker);
     }
+    const statOf = exactStat(disk);
     for (const { path, stamp } of ledger.entries) {
       if (!isOtherFolder && !named.has(path)) continue;
-      const stat = await disk.stat(path);
+      const stat = await statOf(path);
       const isGone = stat?.kind !== 'file';
       if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp) drop.push(path);
     }
@@ -236,8 +239,9 @@ export class Sync {
     const root = await disk.stat('');
     if (this.#question?.reason !== 'folder-missing' || root?.stamp !== this.#rootStamp) {
       const paths: string[] = [];
+      const statOf = exactStat(disk);
       for (const { path, role } of ledger.entries)
-        if (role !== 'aside' && (root === undefined || (await disk.stat(path))?.kind !== 'file')) paths.push(path);
+        if (role !== 'aside' && (root === undefined || (await statOf(path))?.kind !== 'file')) paths.push(path);
       [this.#question, this.#rootStamp] = [{ reason: 'folder-missing', paths }, root?.stamp];
     }
     this.#missedMs.clear();
@@ -249,6 +253,7 @@ export class Sync {
   async #handleMissing(): Promise<ReadonlySet<string>> {
     const space = this.#space;
     const { ledger, nowMs } = space;
+    await unlinkAliases(space, this.#missing());
     let missing = this.#missing();
     this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? nowMs()]));
     this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));

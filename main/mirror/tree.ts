@@ -3,7 +3,7 @@ import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { t } from '../shared/messages/mirror.ts';
-import { isIgnored, parentOf } from './names.ts';
+import { isIgnored, nameOf, parentOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
 export interface Found extends Stat {
@@ -16,6 +16,23 @@ const TOUCHED_MAX = 1_000;
 const STATS_AT_ONCE = 8;
 /** A listing has this character where a name is not valid UTF-8. */
 const REPLACEMENT = '\uFFFD';
+
+/**
+ * Returns a `stat` that finds a path only in the spelling that listings show. The disk's own `stat` may ignore letter
+ * case and Unicode form. The result lists each folder once, so it suits one step of a pass.
+ */
+export function exactStat(disk: Disk): Disk['stat'] {
+  const listings = new Map<string, ReadonlySet<string>>();
+  return async (path) => {
+    const stat = await disk.stat(path);
+    for (let at = path; stat !== undefined && at !== ''; at = parentOf(at)) {
+      const names = listings.get(parentOf(at)) ?? new Set(await disk.list(parentOf(at)));
+      listings.set(parentOf(at), names);
+      if (!names.has(nameOf(at))) return undefined;
+    }
+    return stat;
+  };
+}
 
 export class Tree {
   readonly #disk: Disk;
@@ -78,8 +95,9 @@ export class Tree {
     }
   }
 
-  /** Returns false if a folder has changed, which needs a walk. */
+  /** Returns false if a folder or the spelling of a name has changed, which needs a walk. */
   async #scanFiles(paths: ReadonlySet<string>): Promise<boolean> {
+    const folders = new Set<string>();
     for (const path of paths) {
       const parent = parentOf(path);
       if (path.includes(REPLACEMENT) || path.endsWith(BACKUP_MARKER)) return false;
@@ -91,9 +109,17 @@ export class Tree {
         return false;
       const stat = await this.#disk.stat(path).catch(() => null);
       if (stat === null || stat?.kind === 'folder' || this.#found.get(path)?.kind === 'folder') return false;
+      if (stat !== undefined && !this.#found.has(path)) folders.add(parent);
       this.note(path, stat);
     }
+    for (const folder of folders) if (!(await this.#matchesListing(folder))) return false;
     return true;
+  }
+
+  /** Whether a listing shows every known name of the folder. A new name may be another spelling of a known one. */
+  async #matchesListing(folder: string): Promise<boolean> {
+    const names = new Set(await this.#disk.list(folder).catch(() => []));
+    return [...this.#found.keys()].every((path) => parentOf(path) !== folder || names.has(nameOf(path)));
   }
 
   async #walk(folder: string, id: string, found: Map<string, Found>, unreadable: Map<string, unknown>): Promise<void> {

@@ -1,10 +1,14 @@
 /** The state that the steps of a pass share. */
 import { Readable } from 'node:stream';
+import { FILE_BYTES_MAX } from '../formats/manifest.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { MirrorError } from '../contract/index.ts';
 import type { Semaphore } from '../files/semaphore.ts';
+import { t } from '../shared/messages/mirror.ts';
 import type { Ledger } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
 import type { SyncPorts } from './ports.ts';
-import type { Failures } from './problems.ts';
+import { describe, type Failures } from './problems.ts';
 import type { Tree } from './tree.ts';
 
 export interface Workspace extends SyncPorts {
@@ -24,6 +28,20 @@ export interface Workspace extends SyncPorts {
 /** Keeps `git add` and `git clean` away from the marker folder. */
 const GIT_IGNORE = '.gitignore';
 const GENERATION = 'at-';
+
+/**
+ * Summarizes the changes that could not be stored or written. Files above the size limit, which stay out of the team,
+ * and keys that wait for other devices are no failures.
+ */
+export function failureOf({ ledger, tree, unstored, unfetched }: Workspace): MirrorError | undefined {
+  const isLeftOut = (path: string): boolean =>
+    ledger.at(path) === undefined && (tree.found.get(path)?.size ?? 0) > FILE_BYTES_MAX;
+  const codes = [
+    ...[...unstored.all].filter(([path]) => !isLeftOut(path)),
+    ...[...unfetched.all].filter(([, { error }]) => error.code !== 'QUORUM_UNREACHABLE'),
+  ].map(([, { error }]) => error.code);
+  return codes[0] && describe(new ApiError(codes[0], t.phrase('changesFailed', { count: codes.length })));
+}
 
 export function markerPath(marker: string): string {
   return `${OWN_FOLDER}/${marker}`;

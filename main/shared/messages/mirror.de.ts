@@ -21,6 +21,10 @@ export default {
     notUnicode: 'Der Name enthält unlesbare Zeichen. Benennen Sie das Element um.',
     hasBackups: 'Dieser Ordner enthält Sicherungen von Ringleaf, die ausgelassen werden.',
     noRoom: 'Auf dem Datenträger ist kein Platz für diese Datei.',
+    changesFailed: `{ $count ->
+      [one] Eine Änderung ist fehlgeschlagen.
+     *[other] { $count } Änderungen sind fehlgeschlagen.
+    }`,
     diskError: 'Der Datenträger meldet einen Fehler: { $reason }',
   },
 } satisfies Translation<typeof t>;

@@ -17,5 +17,9 @@ export const t = translator('mirroring', {
   notUnicode: 'The name has characters that cannot be read. Rename it.',
   hasBackups: 'This folder holds backups of Ringleaf, which are left out.',
   noRoom: 'The disk has no room for this file.',
+  changesFailed: `{ $count ->
+    [one] One change failed.
+   *[other] { $count } changes failed.
+  }`,
   diskError: 'The disk reported an error: { $reason }',
 });
