@@ -115,6 +115,7 @@ export class UniquePaths {
   }
 }
 
-function folded(name: string): string {
+/** Equal for the names that a disk may treat as one. */
+export function folded(name: string): string {
   return name.normalize().toUpperCase().toLowerCase();
 }

@@ -13,7 +13,8 @@ import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { Copy, SETTLE_MS, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from './file-names.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
-import { isMissing } from '../disk/local-file.ts';
+import { isMissing, stateOf } from '../disk/local-file.ts';
+import { folded } from '../disk/paths.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import type { EditingPorts } from './ports.ts';
 
@@ -60,8 +61,14 @@ export class CopyFolder {
   /** Finds changes and lock files without reading any content. */
   async refresh(): Promise<void> {
     const names = await this.#names();
+    // A file that opens although no listing shows its name has another letter case, on a disk that ignores case.
+    const respelled = new Set<string>();
+    for (const { path, record } of this.#copies)
+      if (!names.includes(record.file) && (await stateOf(path)) !== undefined) respelled.add(folded(record.file));
     const tracked = new Set(this.#copies.map(({ record }) => record.file.normalize()));
-    const added = names.filter((name) => isDocument(name) && !tracked.has(name.normalize()));
+    const added = names.filter(
+      (name) => isDocument(name) && !tracked.has(name.normalize()) && !respelled.has(folded(name)),
+    );
     this.#copies = [...this.#copies, ...added.flatMap((name) => this.#newCopy(name))];
     for (const copy of this.#copies) {
       await copy.refresh();

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import {
   appendFileSync,
   existsSync,
+  linkSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -10,6 +11,8 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import fs from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { KEPT_MS } from '../../../../main/editing/copy-folder.ts';
@@ -316,4 +319,17 @@ test('FI-77 a document is not merged automatically, even if its bytes are text',
     undefined,
     undefined,
   ]);
+});
+
+test('FI-81 a save under another letter case of the name stays with its key', async (t) => {
+  const { office, path, save, beside } = await opened(t);
+  // On a disk that ignores case, both spellings open the file, and a listing shows only the new one.
+  linkSync(path, beside('budget.xlsx'));
+  const listing = t.mock.method(fs, 'readdir', () => Promise.resolve(['budget.xlsx']));
+  syncBuiltinESMExports();
+  await save('1').finally(() => {
+    listing.mock.restore();
+    syncBuiltinESMExports();
+  });
+  assert.deepEqual([await office.texts(), await office.texts({ ...NAME, key: 'plans/budget.xlsx' })], [['1'], []]);
 });
