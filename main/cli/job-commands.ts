@@ -3,7 +3,7 @@ import type { Job, KeyName, MoveReport, Result } from '../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
-import { showName, table } from './table.ts';
+import { showName, showState, table } from './table.ts';
 
 const DONE = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' } as const;
 
@@ -32,7 +32,12 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
     return awaitJob(call, (await post(call, at('jobs', call.word(1, 'JOB'), action))) as Job);
   if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
   const result = (await call.client.json({ path: at('jobs') })) as Result<'jobs'>;
-  const rows = result.jobs.map(({ id, kind, state, done, total }) => [id, kind, state, `${done}/${total}`]);
+  const rows = result.jobs.map(({ id, kind, state, done, total, failed }) => [
+    id,
+    kind,
+    showState(state, done, failed),
+    `${done}/${total}`,
+  ]);
   call.out(call.json ? `${JSON.stringify(result)}\n` : table(['JOB', 'KIND', 'STATE', 'KEYS'], rows));
   return 0;
 }

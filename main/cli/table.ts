@@ -34,3 +34,9 @@ export function show(value: unknown): string {
   const text = typeof value === 'string' ? value : value === undefined || value === null ? '-' : JSON.stringify(value);
   return text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, '\uFFFD');
 }
+
+/** The state of a job or a copy. The API's `done` only says that it has ended, even if keys failed. */
+export function showState(state: string, succeeded: number, failed: number): string {
+  if (state !== 'done' || failed === 0) return state;
+  return succeeded === 0 ? 'failed' : 'incomplete';
+}

@@ -4,7 +4,7 @@ import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
-import { showName, table } from './table.ts';
+import { showName, showState, table } from './table.ts';
 
 const RUNNING: readonly TeamCopy['state'][] = ['reading', 'copying', 'removing', 'undoing'];
 
@@ -36,12 +36,12 @@ export async function copies(call: Invocation): Promise<ExitCode> {
     return report(call, await ended(call, await post(call, at('team-copies', call.word(1, 'ID'), action))));
   if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
   const result = (await call.client.json({ path: at('team-copies') })) as Result<'teamCopies'>;
-  const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total }) => [
+  const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total, written, unchanged, failed }) => [
     id,
     move ? 'move' : 'copy',
     showName(bucket),
     showName(teamName),
-    state,
+    showState(state, written + unchanged, failed),
     `${done}/${total}`,
   ]);
   call.out(call.json ? `${JSON.stringify(result)}\n` : table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
@@ -115,7 +115,9 @@ function summaryOf({ id, state, move, written, unchanged, removed, shared, kept,
   if (state === 'undone')
     return `undone; ${kept} stay in the other team, because they changed there or are missing here`;
   const here = move ? `, deleted here ${removed}, shared files kept here ${shared}` : '';
-  return `${state}: copied ${written}, there already ${unchanged}${here}; copy ${id}`;
+  const failures = failed > 0 ? `, failed ${failed}` : '';
+  const outcome = showState(state, written + unchanged, failed);
+  return `${outcome}: copied ${written}, there already ${unchanged}${here}${failures}; copy ${id}`;
 }
 
 async function post<T>(call: Invocation, path: string, body?: object): Promise<T> {

@@ -5,6 +5,7 @@ import { messageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
+import { outcomeOf } from './copy-text.ts';
 import { t } from './messages.ts';
 
 export function isRunning(
@@ -22,15 +23,6 @@ export async function follow(
   let copy = started;
   while (onStep(copy) && isRunning(copy)) copy = await client.awaitTeamCopy({ id: copy.id });
   return copy;
-}
-
-/** One sentence about a copy that has ended. */
-export function outcomeOf({ state, move, teamName, written, unchanged, removed, kept, error }: TeamCopy): string {
-  const team = visible(teamName);
-  if (error !== undefined) return errorText(error);
-  if (state === 'undone') return kept === 0 ? t('undone') : t('keptThere', { team, count: kept });
-  if (state === 'stopped') return t('stopped', { team, count: written });
-  return move && removed > 0 ? t('moved', { team, count: removed }) : t('copied', { team, count: written + unchanged });
 }
 
 /** Shows the end of a copy that no dialog follows, and offers its undo. */

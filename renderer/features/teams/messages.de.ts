@@ -92,6 +92,9 @@ export default {
     moved: 'Nach „{ $team }“ verschoben: { $count }.',
     stopped: 'Angehalten. Bisher nach „{ $team }“ kopiert: { $count }.',
     undone: 'Rückgängig gemacht.',
+    partlyUndone: 'Nicht alles ließ sich rückgängig machen.',
+    partlyFailed: 'Nicht alles hat geklappt.',
+    nothingCopied: 'Nichts ließ sich nach „{ $team }“ kopieren.',
     keptThere: `{ $count ->
       [one] Eines bleibt in „{ $team }“, weil es dort geändert wurde oder hier fehlt.
      *[other] { $count } bleiben in „{ $team }“, weil sie dort geändert wurden oder hier fehlen.

@@ -90,6 +90,9 @@ export const t = translator('switcher', {
   moved: 'Moved to “{ $team }”: { $count }.',
   stopped: 'Stopped. Copied to “{ $team }” so far: { $count }.',
   undone: 'Undone.',
+  partlyUndone: 'Not everything could be undone.',
+  partlyFailed: 'Not everything worked.',
+  nothingCopied: 'Nothing could be copied to “{ $team }”.',
   keptThere: `{ $count ->
     [one] One stays in “{ $team }”, because it was changed there or is missing here.
    *[other] { $count } stay in “{ $team }”, because they were changed there or are missing here.

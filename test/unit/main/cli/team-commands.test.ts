@@ -21,3 +21,12 @@ test('CL-193 a list prints the option that fetches the next page', async () => {
     },
   );
 });
+
+test('TM-27 the list of jobs says which ones failed, wholly or in part', async () => {
+  const job = { id: 'id', kind: 'move', state: 'done', total: 2 };
+  const jobs = [0, 1, 2].map((done) => ({ ...job, done, failed: 2 - done }));
+  await withMember(
+    (_, response) => response.end(JSON.stringify({ jobs })),
+    async (dir) => assert.match((await run(dir, 'jobs')).out, / failed +0\/2\n.* incomplete +1\/2\n.* done +2\/2\n/),
+  );
+});
