@@ -36,6 +36,8 @@ interface Opening {
 }
 
 export class Editing {
+  /** The folders whose journal is damaged or has a later format. They are left as they are. */
+  readonly unreadable: string[] = [];
   readonly #root: string;
   readonly #roomBytes: EditingInit['roomBytes'];
   readonly #ports: EditingPorts;
@@ -62,7 +64,11 @@ export class Editing {
         if (name.endsWith(INCOMPLETE)) await rm(join(this.#root, name), { recursive: true, force: true });
         if (id === undefined) continue;
         const path = join(this.#root, id);
-        await this.#add(path, await readJournal(path)).refresh();
+        const journal = await readJournal(path).catch((error: unknown) => {
+          this.unreadable.push(path);
+          throw error;
+        });
+        await this.#add(path, journal).refresh();
       } catch (error) {
         this.#ports.log('warn', 'A working copy was not resumed. Its folder stays as it is.', { name, err: error });
       }

@@ -36,6 +36,8 @@ export const UNDO_MS = 7 * 24 * 3_600_000;
 const SWEEP_MS = 10 * 60_000;
 
 export class Imports {
+  /** The folders whose record is damaged or has a later format. They are left as they are. */
+  readonly unreadable: string[] = [];
   readonly #team: ImportTeam;
   readonly #root: string;
   readonly #jobs = new Map<string, ImportJob>();
@@ -50,9 +52,14 @@ export class Imports {
     const imports = new Imports(team, dataDir);
     for (const name of await readdir(imports.#root).catch(() => [])) {
       const folder = join(imports.#root, name);
-      const record = await loadRecord(folder);
-      if (record?.team !== team.id) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
-      else imports.#jobs.set(record.info.id, new ImportJob(team, folder, record));
+      try {
+        const record = await loadRecord(folder);
+        if (record?.team !== team.id) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+        else imports.#jobs.set(record.info.id, new ImportJob(team, folder, record));
+      } catch (error) {
+        team.log('warn', 'The record of an import cannot be read.', { folder, err: error });
+        imports.unreadable.push(folder);
+      }
     }
     for (const job of imports.#jobs.values()) job.resume(ready);
     imports.#sweep();

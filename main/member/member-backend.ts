@@ -43,6 +43,7 @@ import type { LocalState } from './local-state.ts';
 import { peerWarnings } from '../device/peer-address.ts';
 import type { ArchivedStores } from '../backup/archive.ts';
 import { DailyBackups } from '../backup/daily/daily-backups.ts';
+import { unreadableWarnings } from '../status/unreadable.ts';
 import { removedPhrase } from '../team/membership.ts';
 import type { Teams } from '../teams/calls.ts';
 import { TeamLifecycle } from './team-lifecycle.ts';
@@ -259,12 +260,17 @@ class LocalBackend implements MemberBackend {
   }
 
   warnings(): readonly Text[] {
-    const { seat, options } = this.#init;
+    const { seat, options, teams } = this.#init;
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
       ...seat.warnings,
       ...peerWarnings(options.peers),
+      ...unreadableWarnings({
+        imports: this.#stay.session?.imports.unreadable ?? [],
+        copies: teams?.unreadableCopies() ?? [],
+        workingCopies: this.editing.unreadable,
+      }),
     ];
   }
 

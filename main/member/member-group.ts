@@ -136,6 +136,7 @@ export class MemberGroup implements TeamDispatches {
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
       copies: () => this.#slot(id).copies(),
+      unreadableCopies: () => this.#slots.find((slot) => slot.id === id)?.unreadableCopies ?? [],
     };
   }
 

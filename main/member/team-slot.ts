@@ -27,6 +27,8 @@ export class TeamSlot implements ListedTeam {
   readonly dataDir: string;
   name: string | null;
   state: LocalTeam['state'] = 'starting';
+  /** Empty until the copies have been opened. */
+  unreadableCopies: readonly string[] = [];
   readonly #init: SlotInit;
   readonly #conflicts = new ConflictCount(async () => {
     const page = await this.#member?.dispatch.call('conflicts', { limit: CONFLICTS_COUNTED });
@@ -94,7 +96,11 @@ export class TeamSlot implements ListedTeam {
   }
 
   copies(): Promise<Copies> {
-    return (this.#copies ??= import('../teams/copies.ts').then(({ Copies }) => Copies.open(this.#init.ports)));
+    return (this.#copies ??= import('../teams/copies.ts').then(async ({ Copies }) => {
+      const copies = await Copies.open(this.#init.ports);
+      this.unreadableCopies = copies.unreadable;
+      return copies;
+    }));
   }
 
   /** @param countsConflicts Counting asks the team's other devices. */

@@ -18,6 +18,8 @@ export interface Teams {
   takeReminders(team: string): Promise<Result<'takeReminders'>>;
   /** The copies out of this team. */
   copies(): Promise<Copies>;
+  /** The folders of the copies whose record cannot be read. */
+  unreadableCopies(): readonly string[];
 }
 
 export interface TeamsHost {

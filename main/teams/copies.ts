@@ -2,17 +2,26 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { ApiError } from '../contract/api-error.ts';
 import type { Params, TeamCopy } from '../contract/index.ts';
-import { isMissing } from '../disk/local-file.ts';
+import { codeOf } from '../disk/local-file.ts';
 import { KEPT_MAX, UNDO_MS } from '../imports/imports.ts';
 import { t } from '../shared/messages/teams.ts';
 import { CopyJob, isRunning, RECORD_FILE, type CopyRecord } from './copy-job.ts';
 import { COPIES_DIR, type CopyPorts } from './ports.ts';
 
 const RUNNING_MAX = 4;
+/** The fields that decide whether a copy is resumed or deleted. */
+const HEAD = v.object({
+  version: v.literal(1),
+  startedAt: v.number(),
+  info: v.object({ id: v.string(), state: v.string() }),
+});
 
 export class Copies {
+  /** The folders whose record is damaged or has a later format. They are left as they are. */
+  readonly unreadable: string[] = [];
   readonly #ports: CopyPorts;
   readonly #root: string;
   readonly #jobs = new Map<string, CopyJob>();
@@ -27,12 +36,17 @@ export class Copies {
     for (const name of await readdir(copies.#root).catch(() => [])) {
       const folder = join(copies.#root, name);
       try {
-        const record = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as { readonly version?: unknown };
-        if (record.version === 1) copies.#jobs.set(name, new CopyJob(ports, folder, record as CopyRecord));
+        const record: unknown = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8'));
+        v.assert(HEAD, record);
+        copies.#jobs.set(name, new CopyJob(ports, folder, record as CopyRecord));
       } catch (error) {
         // Without its record, a copy has written nothing.
-        if (isMissing(error)) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
-        else ports.log('warn', 'The journal of a copy cannot be read.', { err: error });
+        if (['ENOENT', 'ENOTDIR'].includes(codeOf(error)))
+          await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+        else {
+          ports.log('warn', 'The journal of a copy cannot be read.', { folder, err: error });
+          copies.unreadable.push(folder);
+        }
       }
     }
     for (const job of copies.#jobs.values()) job.resume();

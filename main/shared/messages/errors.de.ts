@@ -123,6 +123,12 @@ export default {
       'Teil { $part } von { $parts } dieser Datei liegt auf Geräten, die nicht erreichbar sind: { $names }.',
     partOnNoDevice: 'Teil { $part } von { $parts } dieser Datei liegt auf keinem der erreichbaren Geräte.',
     invalidAdmission: 'Die Antwort des einladenden Geräts ist ungültig.',
+    importUnreadable:
+      'Ein Import lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+    teamCopyUnreadable:
+      'Eine Kopie in ein anderes Team lässt sich weder fortsetzen noch rückgängig machen, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+    workingCopyUnreadable:
+      'Änderungen an den Dateien in { $path } erreichen das Team nicht, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Aktualisieren Sie Ringleaf, oder fügen Sie die Dateien erneut hinzu und löschen Sie diesen Ordner.',
     hintsFull:
       'Dieses Gerät bewahrt { $size } MiB für nicht erreichbare Geräte auf und nimmt für sie keine weiteren Änderungen anderer an. Was hier geschrieben wird, bleibt trotzdem erhalten. Es hat wieder Platz, sobald eines der Geräte zurück ist oder aus dem Team entfernt wurde.',
     writeTooLarge: 'Das ist zu groß zum Speichern ({ $reason })',

@@ -103,6 +103,12 @@ export const t = translator('memberErrors', {
     'Part { $part } of { $parts } of this file is on devices that cannot be reached now: { $names }.',
   partOnNoDevice: 'Part { $part } of { $parts } of this file is on none of the devices that can be reached now.',
   invalidAdmission: 'The answer of the inviter is not sound.',
+  importUnreadable:
+    'An import cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+  teamCopyUnreadable:
+    'A copy to another team cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+  workingCopyUnreadable:
+    'Changes to the files in { $path } do not reach the team, because their record is unreadable or from a newer Ringleaf. Update Ringleaf, or add those files again and delete that folder.',
   hintsFull:
     "This device keeps { $size } MiB for devices that are away, as much as it may, and takes no more of others' changes for them. What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.",
 

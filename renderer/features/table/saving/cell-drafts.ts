@@ -19,7 +19,7 @@ interface CellDraft {
 
 export const CELLS_FORMAT: DraftFormat<readonly FieldChange[]> = {
   encode: (changes) => [JSON.stringify(changes.map(draftOf))],
-  decode: (json) => (Array.isArray(json) ? json.filter(isDraft).flatMap(changeOf) : []),
+  decode: (json) => (Array.isArray(json) && json.every(isDraft) ? json.flatMap(changeOf) : null),
 };
 
 function draftOf({ seen, column, written, isTyped = false, typed, addition }: FieldChange): CellDraft {

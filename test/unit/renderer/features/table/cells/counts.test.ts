@@ -108,3 +108,10 @@ test('TB-50 an empty count is 0, and text cannot be added to', async () => {
   assert.deepEqual(empty.counts(), [1, 1]);
   assert.equal((await stock('twelve')).editing.addToCount(1), false);
 });
+
+test('IM-124 cells in an unknown format are no draft, so that no window takes them over and removes them', () => {
+  assert.deepEqual(
+    [null, { version: 2 }, [{ cell: 'A1' }]].map((json) => CELLS_FORMAT.decode(json)),
+    [null, null, null],
+  );
+});
