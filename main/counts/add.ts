@@ -127,8 +127,8 @@ async function homeOf(
 }
 
 /**
- * Siblings that differ only in their movements are replaced together. In a real conflict one sibling gets the movement,
- * and readers see it in all of them.
+ * Siblings that differ only in their movements are replaced together. In a real conflict the newest sibling gets the
+ * movement, and readers see it in all of them. Taking turns would leave each context a gap for each change of the other.
  * @param origin Selects the record, if the key has several.
  */
 async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, origin?: string): Promise<Target> {
@@ -137,7 +137,7 @@ async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, ori
   const records = siblings.filter(
     ({ version, origins }) => isLive(version) && (origin === undefined || origins.includes(origin)),
   );
-  const record = sum ?? records[0];
+  const record = sum ?? records.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt)[0];
   const text = record && textOf(record.version);
   if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOf(text) === undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));

@@ -18,7 +18,17 @@
  */
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
-import { covers, difference, EMPTY_CONTEXT, only, union, unionOf, upTo, withWrite } from './causal-context.ts';
+import {
+  compareRanges,
+  covers,
+  difference,
+  EMPTY_CONTEXT,
+  only,
+  union,
+  unionOf,
+  upTo,
+  withWrite,
+} from './causal-context.ts';
 import { compareDots, sameDot } from './dot.ts';
 import { withoutMarks } from './marks.ts';
 import { distinctWrites, replacedBy } from './replaced-writes.ts';
@@ -92,6 +102,27 @@ export function replyContext({ context, siblings }: KeyObject, seen: CausalConte
   const theirs = unionOf(unseen.flatMap((sibling) => [upTo(sibling.seen, dot), only(sibling.dot)]));
   const known = difference(upTo(context, dot), theirs);
   return union(seen, covers(known, dot) ? known : union(known, only(dot)));
+}
+
+/**
+ * Closes the gaps in a sibling's context that exclude no write.
+ *
+ * An actor's counters serve all keys, so a write that replaces one version by its dot leaves a gap below that dot. The
+ * gaps would add up with each such write. A gap is closed if the key's context covers it, and no other sibling is or
+ * has seen a write in it. The gaps of marks have a meaning, and stay.
+ */
+export function compacted({ context, siblings }: KeyObject, sibling: StoredSibling): StoredSibling {
+  const { seen } = sibling;
+  if (seen.except.length === 0) return sibling;
+  const theirs = siblings.flatMap((other) => (sameDot(other.dot, sibling.dot) ? [] : [other.seen, only(other.dot)]));
+  const needed = union(seen, difference(withoutMarks(context), unionOf(theirs))).except;
+  let next = 0;
+  const except = seen.except.filter((gap) => {
+    let range = needed[next];
+    while (range !== undefined && compareRanges(range, gap) < 0) range = needed[(next += 1)];
+    return range?.actor === gap.actor && range.from <= gap.to;
+  });
+  return { ...sibling, seen: { upper: seen.upper, except } };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Converts a reading to the outcome that clients receive. */
 import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
+import { compacted } from '../causality/key-object.ts';
 import { withoutMarks } from '../causality/marks.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
@@ -31,9 +32,13 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
   };
 }
 
-export function stateOf({ context, siblings }: KeyObject): KeyState {
+export function stateOf(object: KeyObject): KeyState {
+  const { context, siblings } = object;
   const visible = distinctWrites(siblings);
-  return { siblings: visible.map(readSibling), ...(visible.length < siblings.length && { withHidden: context }) };
+  return {
+    siblings: visible.map((sibling) => readSibling(compacted(object, sibling))),
+    ...(visible.length < siblings.length && { withHidden: context }),
+  };
 }
 
 /** Empty when nothing was ever written. */

@@ -1,23 +1,13 @@
 /** The expiry of the ledger, on a real member whose calendar the test sets. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Counts, type CountsInit } from '../../../../main/counts/counts.ts';
-import { realParts } from '../../../../main/member/parts.ts';
-import { loneMember, putRecord } from '../columns/lone-member.ts';
+import { Counts } from '../../../../main/counts/counts.ts';
+import { openedMember, putRecord } from '../columns/lone-member.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
 test('CT-6 old movements expire, and the number stays', async () => {
-  let opened: Pick<CountsInit, 'engine' | 'store'> | undefined;
-  const member = await loneMember({
-    ...realParts,
-    async openMembership(init) {
-      const membership = await realParts.openMembership(init);
-      opened = { engine: membership.engine, store: init.store };
-      return membership;
-    },
-  });
-  const { engine, store } = opened ?? assert.fail();
+  const { member, engine, store } = await openedMember();
   const take = (key: string): Promise<unknown> =>
     member.call('patch', { bucket: 'stock', key, fields: [], add: [{ field: 'n', amount: '-1' }] });
   for (const key of ['Bolt', 'Nail']) await putRecord(member, 'stock', key, { n: 200 });
