@@ -32,7 +32,7 @@ export interface Access {
 }
 
 /** With `merging: 'people'`, older releases leave siblings alone instead of merging them as text. */
-const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', merging: 'people' };
+export const COLUMNS_SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, merging: 'people' };
 const BYTES_MAX = 512 * 1_024;
 
 interface Stored {
@@ -102,7 +102,12 @@ export function updateSchema(
     update(draft);
     if (draft.isChanged) {
       const text = withinBounds(draft, stored.registers);
-      const setUp = { kind: 'import-bucket', bucket: COLUMNS_BUCKET, settings: SETTINGS, dryRun: false } as const;
+      const setUp = {
+        kind: 'import-bucket',
+        bucket: COLUMNS_BUCKET,
+        settings: COLUMNS_SETTINGS,
+        dryRun: false,
+      } as const;
       expect(await executeWithRetry(engine, setUp), 'bucket-imported');
       await write(engine, { bucket, text, context: stored.context, writeId: randomUUID() }, access);
     }

@@ -33,7 +33,13 @@ export interface Attempt {
 }
 
 /** Every device has the ledger, so that it is there offline. */
-export const LEDGER_SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', historyVersions: 0, merging: 'auto' };
+export const LEDGER_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  w: 2,
+  historyVersions: 0,
+  merging: 'auto',
+};
 
 const FORMAT = 1;
 const size = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

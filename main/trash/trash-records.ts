@@ -17,7 +17,14 @@ export const HEARD = 'heard/';
 export const EMPTIED = 'emptied/';
 export const FORMAT = 1;
 
-const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', r: 1, w: 2, resolution: 'lww', historyVersions: 0 };
+export const TRASH_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  resolution: 'lww',
+  historyVersions: 0,
+};
 const PAGE = 1_000;
 
 const name = { bucket: v.string(), key: v.string() };
@@ -66,7 +73,7 @@ export class TrashRecords {
 
   /** Call this before writing or deleting a marker. */
   async setUp(): Promise<void> {
-    const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: SETTINGS, dryRun: false } as const;
+    const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: TRASH_SETTINGS, dryRun: false } as const;
     expect(await executeWithRetry(this.#engine, command), 'bucket-imported');
   }
 

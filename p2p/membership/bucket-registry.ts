@@ -9,6 +9,7 @@
 import { BUCKET_BYTES_MAX, COPIES_MAX, MEMBER_BYTES_MAX, SETTINGS_VERSION_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
+import { COLUMNS_BUCKET, COUNTS_BUCKET } from '../ports.ts';
 import type { BucketName, BucketSettings, MemberId } from '../types.ts';
 
 export const DEFAULT_SETTINGS: BucketSettings = {
@@ -48,7 +49,9 @@ export class BucketRegistry {
   }
 
   settings(bucket: BucketName): BucketSettings {
-    return this.#records.get(bucket)?.settings ?? DEFAULT_SETTINGS;
+    const record = this.#records.get(bucket);
+    if (record === undefined) return DEFAULT_SETTINGS;
+    return hasMajorityByDefault(record) ? { ...record.settings, w: 2 } : record.settings;
   }
 
   all(): readonly BucketRecord[] {
@@ -126,6 +129,14 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
   const settings = parseSettings(reader.text(SETTINGS_BYTES_MAX));
   reader.end();
   return { bucket, version, by, settings };
+}
+
+/**
+ * Release 0.3 created these buckets with a majority of all devices as their `w`, which is seldom online. The record is
+ * reinterpreted instead of replaced, because only an admin may change settings, and backups bring the record back.
+ */
+function hasMajorityByDefault({ bucket, version, settings }: BucketRecord): boolean {
+  return version === 0 && settings.w === 'quorum' && (bucket === COUNTS_BUCKET || bucket === COLUMNS_BUCKET);
 }
 
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {

@@ -1,11 +1,23 @@
 /** How a member tracks confirmation of its own writes, in a simulated team of three. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { COLUMNS_SETTINGS } from '../../../../main/columns/schemas.ts';
+import { LEDGER_SETTINGS } from '../../../../main/counts/ledger.ts';
+import { REGISTRY_SETTINGS } from '../../../../main/ids/registry.ts';
+import { LOG_SETTINGS } from '../../../../main/moves/move-log.ts';
+import { TRASH_SETTINGS } from '../../../../main/trash/trash-records.ts';
 import { only, withWrite } from '../../../../p2p/causality/causal-context.ts';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
-import type { WriteQuorumSpec } from '../../../../p2p/types.ts';
+import {
+  COLUMNS_BUCKET,
+  COUNTS_BUCKET,
+  IDS_BUCKET,
+  MOVES_BUCKET,
+  PARTS_BUCKET,
+  TRASH_BUCKET,
+} from '../../../../p2p/ports.ts';
+import type { BucketSettings, WriteQuorumSpec } from '../../../../p2p/types.ts';
 import { UNCONFIRMED_MAX } from '../../../../p2p/writes/confirmations.ts';
 import { hintBytesOf } from '../../../sim/disk-answers.ts';
 import { Lab } from '../../../sim/lab.ts';
@@ -267,3 +279,40 @@ test("FI-7 a file's unconfirmed parts count once, and get no hints", () => {
   back('cleo');
   assert.deepEqual(counts(), [0, 0, 0]);
 });
+
+const INTERNAL_SETTINGS: Readonly<Record<string, BucketSettings>> = {
+  [COLUMNS_BUCKET]: COLUMNS_SETTINGS,
+  [COUNTS_BUCKET]: LEDGER_SETTINGS,
+  [IDS_BUCKET]: REGISTRY_SETTINGS,
+  [MOVES_BUCKET]: LOG_SETTINGS,
+  [TRASH_BUCKET]: TRASH_SETTINGS,
+};
+
+test('TS-180 new internal buckets need two copies, which earlier releases read from their settings', () => {
+  for (const [bucket, { w }] of Object.entries(INTERNAL_SETTINGS)) assert.equal(w, 2, bucket);
+});
+
+for (const [online, size] of [
+  [3, 5],
+  [4, 12],
+] as const)
+  test(`TS-180 with ${online} of ${size} devices on, internal buckets of release 0.3 confirm their writes`, () => {
+    const up = ['ada', ...Array.from({ length: size - 1 }, (_, at) => `m${at}`)];
+    const lab = new Lab({ up, partitions: 8 });
+    const released: Readonly<Record<string, BucketSettings>> = {
+      ...INTERNAL_SETTINGS,
+      [COLUMNS_BUCKET]: { ...COLUMNS_SETTINGS, w: 'quorum' },
+      [COUNTS_BUCKET]: { ...LEDGER_SETTINGS, w: 'quorum' },
+    };
+    for (const [bucket, settings] of Object.entries(released))
+      lab.ask('m0', { kind: 'import-bucket', bucket, settings, dryRun: false });
+    lab.run(5_000);
+    for (const name of up.slice(online)) lab.member(name).crash();
+    lab.run(20_000);
+    const writes = () => lab.member('ada').node?.confirmations.snapshot();
+    for (const bucket of [...Object.keys(released), PARTS_BUCKET]) {
+      assert.equal(lab.put(bucket, 'k', 'v', 'ada', { w: 'any' })?.kind, 'written');
+      lab.run(1_000);
+      assert.deepEqual(writes(), { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true }, bucket);
+    }
+  });
