@@ -35,7 +35,7 @@ export {
   HISTORY_VERSIONS_MAX,
 } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW } from './membership/local-member.ts';
-export { LEVEL } from './membership/level.ts';
+export { type Feature, FEATURE_LEVELS, LEVEL } from './membership/level.ts';
 export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState as Standing } from './membership/local-member.ts';
 export { isPersonName } from './membership/person-name.ts';

@@ -12,7 +12,7 @@ import { teamAccessOf } from './team-access.ts';
 export interface AccessHost extends MembersHost {
   readonly session: MembersHost['session'] & {
     readonly kept: KeptWrites;
-    readonly level: { require(message: 'accessNeedsUpdate'): Promise<void> };
+    readonly level: { require(feature: 'access'): Promise<void> };
   };
 }
 
@@ -35,7 +35,7 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
     params: v.strictObject({ enabled: v.literal(true) }),
     http: { method: 'PUT', path: '/v1/access', summary: 'Switch access on', errors: ['NEEDS_UPDATE'] },
     async handle(host) {
-      await host.session.level.require('accessNeedsUpdate');
+      await host.session.level.require('access');
       await execute(engineOf(host), { kind: 'enable-access' }, 'granted');
       return teamAccessOf(host);
     },

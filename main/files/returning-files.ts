@@ -41,9 +41,9 @@ export interface ImportedFilesInit {
 }
 
 export interface ImportLevel {
-  reach(): Promise<boolean>;
-  isWithinReach(): boolean;
-  behind(): readonly MemberId[];
+  reach(feature: 'chunkedFiles'): Promise<boolean>;
+  isWithinReach(feature: 'chunkedFiles'): boolean;
+  behind(feature: 'chunkedFiles'): readonly MemberId[];
 }
 
 const FAMILIES = ['part', 'file'];
@@ -124,7 +124,7 @@ export class ImportedFiles {
   /** A sibling with the same content is taken as it is, so that a second import adds no version. */
   async #withChunks({ bucket, key }: KeyName, manifest: Manifest): Promise<Manifest> {
     if (!(await this.#mayCutByContent())) {
-      const behind = this.#init.level?.behind() ?? [];
+      const behind = this.#init.level?.behind('chunkedFiles') ?? [];
       const names = nameList(behind.map((member) => this.#engine.nameOf(member)));
       throw new ApiError('NEEDS_UPDATE', t.phrase('importNeedsUpdate', { key, names, count: behind.length }), {
         behind,
@@ -138,7 +138,7 @@ export class ImportedFiles {
 
   async #mayCutByContent(): Promise<boolean> {
     const { level, dryRun } = this.#init;
-    return level !== undefined && (dryRun ? level.isWithinReach() : await level.reach());
+    return level !== undefined && (dryRun ? level.isWithinReach('chunkedFiles') : await level.reach('chunkedFiles'));
   }
 
   #chunksOf(id: string): ImportedChunks {

@@ -84,7 +84,7 @@ export interface UploadsInit {
   /** Tracks files whose parts may exist only on this device. */
   readonly scarce?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
   /** Tells whether all members understand format 2. Without it, files are written in format 1. */
-  readonly level?: { readonly reach: () => Promise<boolean> };
+  readonly level?: { readonly reach: (feature: 'chunkedFiles') => Promise<boolean> };
 }
 
 /** Concurrent part writes per file. More would use memory without being faster. */
@@ -210,7 +210,7 @@ export class Uploads {
   }
 
   async #reachLevel(): Promise<boolean> {
-    return (await this.#init.level?.reach()) ?? false;
+    return (await this.#init.level?.reach('chunkedFiles')) ?? false;
   }
 
   #layoutOf({ generation }: UploadName): Layout {

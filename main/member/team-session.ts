@@ -237,7 +237,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     engine,
     store,
     self: identity.signer.member,
-    requireLevel: () => level.require('countsNeedUpdate'),
+    requireLevel: () => level.require('counts'),
     log: init.log,
   });
   const ids = new IdUpdater({

@@ -8,7 +8,8 @@
  * Only a marker's existence counts, so a level never falls. The team id keeps a marker from applying to another team
  * that imports an older release's backup.
  */
-import { DEFAULT_SETTINGS, isActive, LEVEL, LEVEL_BUCKETS, type MemberId } from '../../p2p/index.ts';
+import { DEFAULT_SETTINGS, FEATURE_LEVELS, isActive, LEVEL, LEVEL_BUCKETS } from '../../p2p/index.ts';
+import type { Feature, MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { LevelInfo } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -30,15 +31,18 @@ const RETRY_MS = 2_000;
 const ARRIVAL_MS = 60_000;
 /** How long the status reports a refused device. */
 const REFUSAL_SHOWN_MS = 15 * 60_000;
+const REFUSALS = { access: 'accessNeedsUpdate', counts: 'countsNeedUpdate', trash: 'trashNeedsUpdate' } as const;
 
 export class TeamLevel {
   readonly #init: LevelInit;
   readonly #own: number;
-  /** Older devices that this member has admitted, and when. */
-  readonly #admitted = new Map<MemberId, number>();
+  /** Older devices that this member has admitted. */
+  readonly #admitted = new Map<MemberId, { readonly level: number; readonly atMs: number }>();
   #refused: { readonly joiner: MemberId; readonly wallMs: number } | undefined;
-  #raising: Promise<boolean> | undefined;
-  #isReached = false;
+  /** The team's markers that are being written, by level. */
+  readonly #raising = new Map<number, Promise<boolean>>();
+  /** Caches `current`, which reads the settings of all buckets. */
+  #reached = 0;
   #retry: NodeJS.Timeout | undefined;
   #isStopped = false;
 
@@ -73,45 +77,51 @@ export class TeamLevel {
   }
 
   /**
-   * Returns true if the team is at this release's level. Raises the level first if all members are known to understand
+   * Returns true if the team is at the feature's level. Raises the level first if all members are known to understand
    * it. Call this before writing a format that older releases would damage.
    */
-  async reach(): Promise<boolean> {
-    this.#isReached ||= this.current() >= this.#own;
-    if (this.#isReached) return true;
-    if (!this.isWithinReach()) return false;
-    this.#raising ??= this.#mark(undefined).finally(() => (this.#raising = undefined));
-    return this.#raising;
+  async reach(feature: Feature): Promise<boolean> {
+    const level = FEATURE_LEVELS[feature];
+    if (this.#reached < level) this.#reached = this.current();
+    if (this.#reached >= level) return true;
+    if (!this.isWithinReach(feature)) return false;
+    const raising = this.#raising.get(level) ?? this.#mark(undefined, level).finally(() => this.#raising.delete(level));
+    this.#raising.set(level, raising);
+    return raising;
   }
 
   /** Whether `reach` would succeed, unless the disk refuses. Raises nothing. */
-  isWithinReach(): boolean {
-    if (this.#raising !== undefined || this.current() >= this.#own) return true;
-    return this.behind().length === 0 && !this.#awaitsOlderDevice();
+  isWithinReach(feature: Feature): boolean {
+    const level = FEATURE_LEVELS[feature];
+    return this.#committed() >= level || (this.behind(feature).length === 0 && !this.#awaitsDeviceBelow(level));
   }
 
-  /** Like `reach`. @throws ApiError `NEEDS_UPDATE` with this message, naming the devices. */
-  async require(message: 'accessNeedsUpdate' | 'trashNeedsUpdate' | 'countsNeedUpdate'): Promise<void> {
-    if (await this.reach()) return;
-    const behind = this.behind();
+  /** Like `reach`. @throws ApiError `NEEDS_UPDATE`, naming the devices. */
+  async require(feature: keyof typeof REFUSALS): Promise<void> {
+    if (await this.reach(feature)) return;
+    const behind = this.behind(feature);
     const nameOf = (member: MemberId): string =>
       this.#init.engine.members().find(({ record }) => record.member === member)?.record.name || member;
     throw new ApiError(
       'NEEDS_UPDATE',
-      t.phrase(message, { names: nameList(behind.map(nameOf)), count: behind.length }),
+      t.phrase(REFUSALS[feature], { names: nameList(behind.map(nameOf)), count: behind.length }),
       { behind },
     );
   }
 
-  /** The writers that are not known to understand this release's level. They need an update, or to be online once. */
-  behind(): MemberId[] {
+  /**
+   * The writers that are not known to understand the feature's level, or without a feature this release's. They need an
+   * update, or to be online once.
+   */
+  behind(feature?: Feature): MemberId[] {
+    const level = feature === undefined ? this.#own : FEATURE_LEVELS[feature];
     const { engine, self } = this.#init;
     const levels = this.#levels();
     return engine
       .members()
       .filter(({ record, access }) => isActive(record.status) && record.member !== self && access !== 'reader')
       .map(({ record }) => record.member)
-      .filter((member) => (levels.get(member) ?? 0) < this.#own);
+      .filter((member) => (levels.get(member) ?? 0) < level);
   }
 
   /**
@@ -119,12 +129,12 @@ export class TeamLevel {
    * now on, before its record arrives.
    */
   admits(joiner: MemberId, level: number): boolean {
-    if (level < Math.max(this.current(), this.#raising === undefined ? 0 : this.#own)) {
+    if (level < this.#committed()) {
       this.#refused = { joiner, wallMs: Date.now() };
       return false;
     }
     if (this.#refused?.joiner === joiner) this.#refused = undefined;
-    if (level < this.#own) this.#admitted.set(joiner, performance.now());
+    if (level < this.#own) this.#admitted.set(joiner, { level, atMs: performance.now() });
     return true;
   }
 
@@ -145,11 +155,16 @@ export class TeamLevel {
     };
   }
 
-  #awaitsOlderDevice(): boolean {
+  /** The team's level, including a raise that is under way. */
+  #committed(): number {
+    return Math.max(this.current(), ...this.#raising.keys());
+  }
+
+  #awaitsDeviceBelow(level: number): boolean {
     for (const { record } of this.#init.engine.members()) this.#admitted.delete(record.member);
-    for (const [member, atMs] of this.#admitted)
+    for (const [member, { atMs }] of this.#admitted)
       if (performance.now() - atMs > ARRIVAL_MS) this.#admitted.delete(member);
-    return this.#admitted.size > 0;
+    return [...this.#admitted.values()].some((device) => device.level < level);
   }
 
   /** The highest marker of each member. The team's own is listed under `undefined`. */

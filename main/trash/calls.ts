@@ -52,7 +52,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       query: { bucket: 'text', key: 'text', ifUnchanged: 'text' },
     },
     async handle(host, { ifUnchanged, ...params }) {
-      await host.session.level.require('trashNeedsUpdate');
+      await host.session.level.require('trash');
       const items = await itemsIn(host, params);
       const { token, ...emptied } = contentsOf(items);
       if (ifUnchanged !== undefined && ifUnchanged !== token)

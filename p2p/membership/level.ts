@@ -2,6 +2,10 @@
  * The newest level of data formats that this release understands. See docs/design/levels.md.
  *
  *     0   releases up to 0.2
- *     1   0.3: files cut by content, emptying the Trash
+ *     1   0.3: files cut by content, emptying the Trash, counts, access
  */
 export const LEVEL = 1;
+
+/** The level that introduced each feature. A later `LEVEL` does not change what a feature needs. */
+export const FEATURE_LEVELS = { access: 1, chunkedFiles: 1, counts: 1, trash: 1 } as const;
+export type Feature = keyof typeof FEATURE_LEVELS;
