@@ -69,18 +69,12 @@ export const LEVEL_BUCKETS = '.ringleaf-level-';
 /** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */
 export const FOLDER_BUCKETS = 'Ringleaf: folder ';
 
-const INTERNAL_BUCKETS: ReadonlySet<BucketName> = new Set([
-  COLUMNS_BUCKET,
-  IDS_BUCKET,
-  PARTS_BUCKET,
-  MOVES_BUCKET,
-  TRASH_BUCKET,
-  COUNTS_BUCKET,
-]);
+/** The prefix of the product's own buckets, in this and every later release. */
+export const INTERNAL_BUCKETS = '.ringleaf-';
 
-/** Lists and events omit the product's own buckets. */
+/** Lists, events and counts omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {
-  return INTERNAL_BUCKETS.has(bucket);
+  return bucket.startsWith(INTERNAL_BUCKETS);
 }
 
 /** File parts are large and come in bursts, so they use the bulk lane. */

@@ -4,23 +4,23 @@
  * mutations of the current group.
  */
 import { retained, withAdded } from '../p2p/causality/retention.ts';
-import { type AddedVersion, PARTS_BUCKET } from '../p2p/ports.ts';
+import { type AddedVersion, INTERNAL_BUCKETS, PARTS_BUCKET } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
 import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from './level/database.ts';
 import { unseal } from './base/envelope.ts';
 import { dropHint, hintLength, hintRows, type KeptHint } from './rows/hint-rows.ts';
 import {
+  bucketsRange,
+  chunksRange,
   familyRange,
-  hintKey,
   hintChunksRange,
+  hintKey,
   indexKey,
   isHintKey,
   leavesRange,
   marksKey,
   objectKey,
-  chunksRange,
-  rowsRange,
   systemKey,
   targetOf,
   versionKey,
@@ -114,7 +114,7 @@ export class BatchBuilder {
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
     const hasKeysWrong =
-      known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
+      known?.countsInternal === true && (await this.#database.nextKey(bucketsRange(INTERNAL_BUCKETS))) !== undefined;
     // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
     this.#recountPosition = known === undefined ? RECOUNT_ALL : hasKeysWrong ? RECOUNT_FROM_KEYS : RECOUNT_CONFLICTS;
     this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };

@@ -1,8 +1,8 @@
 /** The calls that read and change a folder's columns and views. */
 import * as v from 'valibot';
+import { isInternalBucket } from '../../p2p/index.ts';
 import type { TableSchema } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { bucket as anyBucket } from '../formats/schemas.ts';
 import { changeSchema, readSchema, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
@@ -13,7 +13,7 @@ export interface ColumnsHost extends EngineHost {
 
 const bucket = v.pipe(
   anyBucket,
-  v.check((name) => !isOwnBucket(name), 'this bucket is reserved for Ringleaf itself'),
+  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
 );
 const QUORUM = { withQuorum: true };
 

@@ -1,8 +1,8 @@
 /** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../p2p/index.ts';
 import type { Fetching, WorkingCopy } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { isBucketInUse } from '../formats/names.ts';
 import { bucket, dot, key, list, noParams, optional, timeoutMs } from '../formats/schemas.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import type { Editing } from './editing.ts';
@@ -18,7 +18,7 @@ const SIBLINGS_MAX = 1_000;
 const name = {
   bucket: v.pipe(
     bucket,
-    v.check((text) => !isInternalBucket(text), 'this bucket is reserved for Ringleaf itself'),
+    v.check((text) => !isBucketInUse(text), 'this bucket is reserved for Ringleaf itself'),
   ),
   key,
 };

@@ -1,6 +1,6 @@
 /** Exports a bucket or the whole team as plain files. The member loads this module on first use. */
+import { isInternalBucket } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { PlainExport } from './plain-export.ts';
 import { TeamSource, type Team } from './source.ts';
 
@@ -16,7 +16,7 @@ export interface Selection {
 
 /** @throws ApiError `BAD_REQUEST` for one of the product's own buckets. */
 export function plainExport(team: Team, { bucket, reachable = false }: Selection, signal: AbortSignal): PlainExport {
-  if (bucket !== undefined && isOwnBucket(bucket))
+  if (bucket !== undefined && isInternalBucket(bucket))
     throw new ApiError('BAD_REQUEST', 'bucket: this bucket is reserved for Ringleaf itself');
   return new PlainExport(new TeamSource(team, reachable, signal), bucket, signal);
 }

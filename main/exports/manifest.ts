@@ -3,11 +3,11 @@
  * get wrong. docs/reference/exports.md describes the format.
  */
 import * as v from 'valibot';
+import { isInternalBucket } from '../../p2p/index.ts';
 import * as valid from '../columns/validation.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { isFileType } from '../formats/manifest.ts';
 import { typeOfName } from '../formats/name-type.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { bucket, contentType, integer, key, list, optional } from '../formats/schemas.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { parseRecordId } from '../shared/record-id.ts';
@@ -59,7 +59,7 @@ const fileSchema = v.object({
 const folderSchema = v.object({
   bucket: v.pipe(
     bucket,
-    v.check((name) => !isOwnBucket(name), 'this bucket is reserved for Ringleaf itself'),
+    v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
   ),
   /** The bucket's directory in the export of a team. */
   path: optional(v.string()),

@@ -1,5 +1,6 @@
 /** Reads what an export needs from the team, and notes which devices were offline. */
 import { buffer } from 'node:stream/consumers';
+import { isInternalBucket } from '../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
@@ -14,7 +15,6 @@ import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import type { Files } from '../files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../formats/manifest.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { everyId } from '../ids/ids.ts';
 import { withCounts } from '../moves/reads.ts';
 import { hasCode } from '../shared/reads.ts';
@@ -89,7 +89,7 @@ export class TeamSource implements ExportSource {
     this.#note(found);
     // A table may have columns and no records yet.
     const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
-    return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isOwnBucket(bucket)).sort();
+    return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
   }
 
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {

@@ -1,6 +1,14 @@
 /** Normalizes names to NFC and validates them, so that a composed and a decomposed "é" are the same key. */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../p2p/bounds.ts';
-import { LEVEL_BUCKETS, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
+import {
+  COLUMNS_BUCKET,
+  COUNTS_BUCKET,
+  IDS_BUCKET,
+  LEVEL_BUCKETS,
+  MOVES_BUCKET,
+  PARTS_BUCKET,
+  TRASH_BUCKET,
+} from '../../p2p/ports.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/errors.ts';
 
@@ -9,9 +17,12 @@ const PLAIN = /^[\x20-\x7e]+$/;
 const CONTROL = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
 
-/** Whether the name is reserved for Ringleaf itself, also for a later release. */
-export function isOwnBucket(name: string): boolean {
-  return name.startsWith('.ringleaf-');
+/**
+ * Whether this release stores its own data in the bucket. Moves, mirrors, working copies and the Trash accept other
+ * internal names, as release 0.3 did, so that users can move their keys out of such a bucket.
+ */
+export function isBucketInUse(name: string): boolean {
+  return [COLUMNS_BUCKET, COUNTS_BUCKET, IDS_BUCKET, MOVES_BUCKET, PARTS_BUCKET, TRASH_BUCKET].includes(name);
 }
 
 /** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */

@@ -2,6 +2,7 @@
 import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
+import { isInternalBucket } from '../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { ImportApp, ImportCounts, KeyName, LeftOutFile, LeftOutReason } from '../contract/index.ts';
@@ -9,7 +10,7 @@ import { syncFolder } from '../disk/durable.ts';
 import { stateOf } from '../disk/local-file.ts';
 import { essenceOf, isJsonType } from '../formats/charset.ts';
 import { FILE_BYTES_MAX, isFileType } from '../formats/manifest.ts';
-import { isOwnBucket, toBucket, toKey } from '../formats/names.ts';
+import { toBucket, toKey } from '../formats/names.ts';
 import { DEFAULT_CONTENT_TYPE } from '../formats/values.ts';
 import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
 import type { ReadJob, ReadOptions } from './read-thread.ts';
@@ -145,7 +146,7 @@ export class PlanWriter {
   #nameOf({ bucket, key }: Pick<ValueItem, 'bucket' | 'key'>): KeyName | undefined {
     try {
       if (bucket === undefined) return { bucket: this.#target.bucket, key: toKey(this.#target.prefix + key) };
-      return isOwnBucket(bucket) ? undefined : { bucket: toBucket(bucket), key: toKey(key) };
+      return isInternalBucket(bucket) ? undefined : { bucket: toBucket(bucket), key: toKey(key) };
     } catch {
       return undefined;
     }

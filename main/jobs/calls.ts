@@ -1,9 +1,9 @@
 /** Calls that move, duplicate and delete keys and folders. */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../p2p/index.ts';
 import { ApiError, DISK_REFUSES_WRITES } from '../contract/api-error.ts';
 import type { Job, KeyName } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
+import { isBucketInUse } from '../formats/names.ts';
 import { bucket, flag, hexId, keyName, list, noParams, prefix } from '../formats/schemas.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { keepTitle } from '../moves/trail.ts';
@@ -22,7 +22,7 @@ const EMPTY_KEY = 'a key is empty only with "folder"';
 const place = v.strictObject({
   bucket: v.pipe(
     bucket,
-    v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+    v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
   ),
   key: prefix,
 });

@@ -1,8 +1,8 @@
 /** Calls for mirrors. Phones have none of them, because they concern this computer's disk. */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../p2p/index.ts';
 import type { Mirror } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
+import { isBucketInUse } from '../formats/names.ts';
 import { bucket, noParams, optional, timeoutMs } from '../formats/schemas.ts';
 import type { Mirrors } from './mirrors.ts';
 
@@ -14,7 +14,7 @@ const PATH_LENGTH_MAX = 4_096;
 
 const ownBucket = v.pipe(
   bucket,
-  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+  v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
 );
 
 export const MIRROR_CALLS = defineCalls<MirrorHost>()({

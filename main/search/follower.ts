@@ -239,7 +239,7 @@ export class Follower {
     if (changed === undefined) return undefined;
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;
-    // File parts are not searchable and may total gigabytes, so they are not read.
+    // Internal buckets are not searchable, and file parts may total gigabytes, so they are not read.
     if (isInternalBucket(bucket)) return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
       const stored = await this.#read(ref);

@@ -9,8 +9,8 @@
  *
  * Links are stored as written and resolved on request, so a new key changes no other key's rows.
  */
+import { isInternalBucket } from '../../p2p/index.ts';
 import type { TagCount } from '../contract/index.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { isFile } from '../shared/content-type.ts';
 import {
   attachmentsOf,
@@ -64,12 +64,12 @@ export class LinkTables {
 
   /** The values of `title`, `written_at` and `is_file` for a key's row. The product's own buckets have no titles. */
   columnsOf({ bucket, key, values, writtenAt = 0 }: Document): Bound {
-    if (isOwnBucket(bucket)) return [null, null, 0];
+    if (isInternalBucket(bucket)) return [null, null, 0];
     return [hashOf(bucket, titleKey(key)), values.length === 0 ? null : writtenAt, Number(holdsFile(values))];
   }
 
   add(id: number, { bucket, key }: KeyName, values: readonly Decoded[]): void {
-    if (isOwnBucket(bucket)) return;
+    if (isInternalBucket(bucket)) return;
     const { run } = this.#sql;
     const { links, aliases, tags } = scanValues(values);
     if (links.length + aliases.length + tags.length === 0) return;

@@ -1,9 +1,9 @@
 /** Calls about the other teams of this device. Phones get none of them. */
 import * as v from 'valibot';
+import { isInternalBucket } from '../../p2p/index.ts';
 import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { LocalTeam, Params, Result, TeamCopy, TeamList } from '../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { bucket, flag, hexId, key, list, noParams, optional, prefix, text, title } from '../formats/schemas.ts';
 import { withoutPhrase } from '../imports/report.ts';
 import { invite } from '../team/calls.ts';
@@ -30,7 +30,7 @@ const KEYS_MAX = 100_000;
 const team = text(TEAM_NAME_BYTES_MAX);
 const userBucket = v.pipe(
   bucket,
-  v.check((name) => !isOwnBucket(name), 'this bucket is reserved for Ringleaf itself'),
+  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
 );
 const byId = v.strictObject({ id: hexId(16) });
 /** Valibot's default messages quote the input. */

@@ -1,9 +1,10 @@
 /** Calls that empty the Trash and report what takes the space. */
 import * as v from 'valibot';
-import { isInternalBucket, type StoreCounts } from '../../p2p/index.ts';
+import type { StoreCounts } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { TrashScope } from '../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { isBucketInUse } from '../formats/names.ts';
 import { bucket, key, noParams, optional } from '../formats/schemas.ts';
 import { t } from '../shared/messages/errors.ts';
 import type { TeamLevel } from '../team/level.ts';
@@ -28,7 +29,7 @@ const scope = {
   bucket: optional(
     v.pipe(
       bucket,
-      v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+      v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
     ),
   ),
   key: optional(key),

@@ -88,6 +88,11 @@ export function rowsRange(family: 'i' | 'c', bucket: string, prefix: string): Ke
   return prefixRange(Buffer.from(`${family}${bucket}\0${prefix}`));
 }
 
+/** The index rows of all buckets whose names begin with `prefix`. */
+export function bucketsRange(prefix: string): KeyRange {
+  return prefixRange(Buffer.from(`i${prefix}`));
+}
+
 export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f'): KeyRange {
   return prefixRange(Buffer.from(family));
 }

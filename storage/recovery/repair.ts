@@ -16,7 +16,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { hasCountedKeys } from '../rows/counters.ts';
+import { isInternalBucket } from '../../p2p/ports.ts';
 import { unseal } from '../base/envelope.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
@@ -185,7 +185,7 @@ async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
 
 /** Whether this is the index row of a live record that the count of keys includes. */
 function isRecord(key: Buffer, sealed: Buffer): boolean {
-  if (key[0] !== 0x69 || !hasCountedKeys(parseRowKey(key)?.bucket)) return false;
+  if (key[0] !== 0x69 || isInternalBucket(parseRowKey(key)?.bucket ?? '')) return false;
   const payload = unseal(key, sealed);
   return payload !== undefined && decodeSummary(payload).live > 0;
 }

@@ -2,11 +2,11 @@
  * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
-import { COLUMNS_BUCKET, COUNTS_BUCKET, IDS_BUCKET, PARTS_BUCKET, TRASH_BUCKET } from '../../p2p/ports.ts';
+import { isInternalBucket } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
 
 export interface Counters {
-  /** Excludes file parts, so a file counts as one key. */
+  /** Excludes internal buckets, so a file counts as one key. */
   readonly keys: number;
   /** Counted by bucket, because last-writer-wins buckets hide their siblings. */
   readonly conflicts: ReadonlyMap<BucketName, number>;
@@ -47,7 +47,7 @@ export class CountersDraft {
   }
 
   addKeys(bucket: BucketName, keys: number): void {
-    if (keys === 0 || !hasCountedKeys(bucket)) return;
+    if (keys === 0 || isInternalBucket(bucket)) return;
     this.keys = Math.max(0, this.keys + keys);
     this.#changed = true;
   }
@@ -89,8 +89,10 @@ interface Saved {
   readonly hints: readonly (readonly [MemberId, number])[];
   /** Missing in rows saved by releases without a hint limit. */
   readonly hintBytes?: readonly (readonly [MemberId, number])[];
-  /** Missing in rows saved by releases that counted file parts as keys. */
+  /** Only earlier releases read it. They recount the keys if it is missing. */
   readonly withoutParts?: true;
+  /** Missing in rows saved by releases that counted the keys of some internal buckets. */
+  readonly withoutInternal?: true;
   /** Missing in rows saved by releases without part files. */
   readonly fileBytes?: number;
 }
@@ -107,6 +109,7 @@ export function encodeCounters(counters: Counters): Buffer {
     hints: [...hints],
     hintBytes: [...hintBytes],
     withoutParts: true,
+    withoutInternal: true,
     fileBytes,
   };
   return Buffer.from(JSON.stringify(saved));
@@ -115,29 +118,16 @@ export function encodeCounters(counters: Counters): Buffer {
 export interface SavedCounters {
   /** Excludes conflicts, which are recounted on each open. */
   readonly counters: Counters;
-  /** True if `keys` includes file parts. */
-  readonly countsParts: boolean;
+  /** True if `keys` may include internal buckets. */
+  readonly countsInternal: boolean;
 }
 
 /** Returns `undefined` for a row from an earlier release that lacks some counters. */
 export function decodeCounters(payload: Buffer): SavedCounters | undefined {
-  const { keys, hints, hintBytes, withoutParts = false, fileBytes = 0 } = JSON.parse(payload.toString()) as Saved;
+  const { keys, hints, hintBytes, withoutInternal = false, fileBytes = 0 } = JSON.parse(payload.toString()) as Saved;
   if (hintBytes === undefined) return undefined;
   return {
     counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes), fileBytes },
-    countsParts: !withoutParts,
+    countsInternal: !withoutInternal,
   };
-}
-
-const UNCOUNTED: ReadonlySet<BucketName | undefined> = new Set([
-  PARTS_BUCKET,
-  IDS_BUCKET,
-  TRASH_BUCKET,
-  COUNTS_BUCKET,
-  COLUMNS_BUCKET,
-]);
-
-/** The count of keys leaves out file parts, ids, the Trash's markers, the ledger of counts, and columns. */
-export function hasCountedKeys(bucket: BucketName | undefined): boolean {
-  return !UNCOUNTED.has(bucket);
 }

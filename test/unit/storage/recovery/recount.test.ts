@@ -182,7 +182,7 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
 
 test('HH-21 a hint outlives a restart during a count of keys or conflicts', async () => {
   const [count, counters] = [4 * SLICE_ROWS, { keys: 4 * SLICE_ROWS, conflicts: 1, hints: [], hintBytes: [] }];
-  for (const saved of [counters, { ...counters, withoutParts: true }]) {
+  for (const saved of [counters, { ...counters, withoutInternal: true }]) {
     const dir = await freshDir();
     const before = await openStore({ dir });
     const conflicts = Array.from({ length: count }, (_, index) => objectMutation(refOf(index), 'x', { siblings: 2 }));
@@ -248,4 +248,21 @@ test('FI-7 file parts do not count as keys', async () => {
   const store = await openStore({ dir });
   assert.deepEqual([store.counts().keys, [...store.counts().hints]], [1, [['ben', 1]]]);
   await store.close();
+});
+
+test('MB-176 keys are recounted once if an earlier release has counted an internal bucket', async () => {
+  const dir = await freshDir();
+  const before = await openStore({ dir });
+  await before.commit([objectMutation(keyRef('.ringleaf-later', 'k'), 'x'), objectMutation(refOf(1), 'x')]);
+  await before.close();
+  const saved = { keys: 2, conflicts: 0, hints: [], hintBytes: [], withoutParts: true };
+  for (const [counters, keys] of [
+    [saved, 1],
+    [{ ...saved, withoutInternal: true }, 2],
+  ] as const) {
+    await setCounters(dir, counters);
+    const store = await openStore({ dir });
+    assert.equal(store.counts().keys, keys);
+    await store.close();
+  }
 });
