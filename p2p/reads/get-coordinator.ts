@@ -351,6 +351,15 @@ export class GetCoordinator {
       .some(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
   }
 
+  /**
+   * Whether a read that cannot meet its quorum waits for a slow or suspected owner. That owner's reply may allow a
+   * stale result, and counts in a refusal.
+   */
+  #awaitsLateOwner({ tally, ownerWait, isSettled }: Get): boolean {
+    if (isSettled || ownerWait === 'over' || tally.verdict() !== 'impossible') return false;
+    return tally.outstanding().some(({ member, role }) => role === 'primary' && member !== this.#team.self);
+  }
+
   /** Waits only as long as a probe takes, so that one slow disk does not delay every read of a missing key. */
   #waitForOwners(get: Get): void {
     if (get.ownerWait !== 'not begun') return;
@@ -482,7 +491,7 @@ export class GetCoordinator {
       get.isAnswered = true;
       return;
     }
-    const { acceptsStale, isThorough } = get.request;
+    const { acceptsStale, acceptsMiss, isThorough } = get.request;
     const isAnsweredByOthers = get.tally.answered().some(({ member }) => member !== this.#team.self);
     if (acceptsStale && (get.isRefused || isAnsweredByOthers)) {
       // An owner is online but still fetching. Its partial data is better than nothing.
@@ -496,10 +505,16 @@ export class GetCoordinator {
         return;
       }
     }
+    if (this.#awaitsLateOwner(get)) {
+      this.#waitForOwners(get);
+      return;
+    }
     get.isAnswered = true;
     const acks = this.#evidence(get);
-    // Confirming that a key is missing takes more than a quorum: every reachable owner.
-    const needed = Math.max(get.tally.needed, get.tally.needed === 1 ? 1 : get.overlap, acks + 1);
+    // Only "not found" needs replies that overlap every write quorum. A value is returned with R replies.
+    const needsOverlap =
+      get.tally.needed > 1 && !acceptsMiss && !showsValue(this.#team, get.request.ref, this.#merged(get));
+    const needed = Math.max(get.tally.needed, needsOverlap ? get.overlap : 1, acks + 1);
     get.request.respond({ kind: 'unreachable', needed, acks, durable: 0, silent: this.#silentOwners(get) });
   }
 

@@ -30,7 +30,7 @@ import { newestFirst } from '../causality/version-order.ts';
 import type { Command, EarlierVersion, HistoryOutcome, Refusal } from '../kernel/commands.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { isOneEnough } from '../quorum/quorum-size.ts';
+import { isOneEnough, overlapSize } from '../quorum/quorum-size.ts';
 import type { ForgottenVersions } from '../replica/forgotten-versions.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
@@ -108,9 +108,10 @@ export class HistoryReader {
         evidence,
       } = reading;
       if (context.upper.size === 0 && away.length > 0 && !isOneEnough(settings.w)) {
+        const overlap = overlapSize(settings.w, this.#team.preferenceList(ref).primaries.length);
         respond({
           kind: 'unreachable',
-          needed: Math.max(needed, evidence + 1),
+          needed: Math.max(needed, overlap, evidence + 1),
           acks: evidence,
           durable: 0,
           silent: away,

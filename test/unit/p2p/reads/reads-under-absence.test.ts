@@ -263,6 +263,53 @@ test('QP-101 a read waits for online devices before it is refused', () => {
     ]);
 });
 
+/** Three of eight devices are on, and all have the key `old`. */
+function mostlyOffline(): Simulator {
+  const sim = teamOf(8, { buckets: [EVERYWHERE] });
+  ask(sim, 'ada', [{ kind: 'put', bucket: 'e', key: 'old', value: new Uint8Array(1), contentType: 't/x' }]);
+  sim.run(1_000);
+  for (const member of sim.running().slice(3)) member.crash();
+  sim.run(AWAY_MS);
+  return sim;
+}
+
+const countsOf = (outcome: Outcome | undefined): unknown =>
+  outcome?.kind === 'unreachable' ? [outcome.needed, outcome.acks] : outcome?.kind;
+
+test('QP-107 a refusal names the replies that this read needs', () => {
+  const get = { kind: 'get', bucket: 'e', key: 'old' } as const;
+  const outcomes = ask(mostlyOffline(), 'ada', [
+    { ...get, r: 'quorum' },
+    { ...get, r: 4 },
+    { ...get, key: 'none' },
+    { kind: 'history', bucket: 'e', key: 'none', r: 'one' },
+  ]);
+  assert.deepEqual(outcomes.map(countsOf), [
+    [5, 3],
+    [4, 3],
+    [7, 3],
+    [7, 3],
+  ]);
+});
+
+test('QP-107 a read that cannot meet its quorum waits for slow owners', () => {
+  const sim = mostlyOffline();
+  const get = { kind: 'get', bucket: 'e', key: 'old' } as const;
+  const outcomes = new Map<Command, Outcome | undefined>();
+  const commands = [get, { ...get, key: 'none' }];
+  for (const name of ['ben', 'cleo']) sim.member(name).freeze();
+  for (const command of commands) {
+    sim.member('ada').execute(command, (outcome) => outcomes.set(command, outcome));
+  }
+  sim.run(900);
+  for (const name of ['ben', 'cleo']) sim.member(name).thaw(false);
+  sim.run(2_000);
+  assert.deepEqual(
+    commands.map((command) => countsOf(outcomes.get(command))),
+    ['read', [7, 3]],
+  );
+});
+
 test('QP-101 a read that times out names the members that did not reply', () => {
   const sim = teamOf(5, { buckets: [EVERYWHERE] });
   const bucket = EVERYWHERE.name;
