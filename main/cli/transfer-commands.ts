@@ -248,7 +248,6 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
   const report = (await finished(call, ask)) as SheetReport | FileImportReport;
   // Standard input may have been an archive.
   if ('app' in report) return printReport(call, report);
-  if (query.prefix !== undefined) call.warn('--prefix is for folders and archives, and this is a spreadsheet');
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     call.out(

@@ -9,7 +9,6 @@ export function pick(
 ): Record<string, unknown> {
   const picked: Record<string, unknown> = {};
   if (query.size === 0) return picked;
-  if ('dryRun' in kinds) checkSpelling(query.keys());
   for (const [name, kind] of Object.entries(kinds)) {
     const [text, ...more] = query.getAll(name);
     if (text === undefined || kind === undefined) continue;
@@ -19,14 +18,6 @@ export function pick(
     picked[name] = convert(name, kind, text);
   }
   return picked;
-}
-
-/** Unknown parameters are ignored, but a misspelt `dryRun` would cause real writes. @throws ApiError `BAD_REQUEST`. */
-function checkSpelling(names: Iterable<string>): void {
-  for (const name of names) {
-    if (name !== 'dryRun' && /^dry[-_]?run$/i.test(name))
-      throw new ApiError('BAD_REQUEST', `${name}: it is written dryRun; nothing was done`);
-  }
 }
 
 export const READ_QUERY = { r: 'quorum', sloppy: 'boolean', timeoutMs: 'number', here: 'boolean' } as const;

@@ -2,7 +2,8 @@
 import type { CallName } from '../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { readJsonObject, sendJson } from '../exchange.ts';
+import { readBody, readJsonObject, sendJson } from '../exchange.ts';
+import { fieldsOf, refuseIgnored, undeclared } from '../narrowing.ts';
 import { json } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -19,7 +20,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
   if (http === undefined) return undefined;
   const { method, path, summary, errors = [], query: queryTypes, accepted, body } = http;
   const hasBody = method !== 'GET' && queryTypes === undefined;
-  return {
+  const route: Route = {
     method,
     path,
     needs: 'call',
@@ -35,9 +36,14 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       },
     },
     async handle({ request, query, response }, pathParams) {
-      const params = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : pick(query, queryTypes ?? {});
-      const result = await dispatch.call(name, { ...params, ...pathParams });
+      const given = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : pick(query, queryTypes ?? {});
+      const params = { ...given, ...pathParams };
+      refuseIgnored(route, undeclared(route, query), params);
+      if (!hasBody && method !== 'GET')
+        refuseIgnored(route, fieldsOf(await readBody(request, JSON_BYTES_MAX, 'body')), params);
+      const result = await dispatch.call(name, params);
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };
+  return route;
 }

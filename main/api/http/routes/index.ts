@@ -2,6 +2,7 @@
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
+import { refuseIgnored, undeclared } from '../narrowing.ts';
 import type { Route } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
@@ -19,15 +20,24 @@ export function allRoutes(
 ): readonly Route[] {
   const inTurn = transferLimit();
   const routes: readonly Route[] = [
-    ...keyRoutes(dispatch),
-    batchRoute(dispatch),
+    ...[...keyRoutes(dispatch), batchRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),
-    ...transferRoutes(dispatch, watchers, inTurn),
-    ...sheetRoutes(dispatch, inTurn),
+    ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
     linkRoute(dispatch, teams),
     ...memberRoutes(backend, () => routes),
   ];
   return routes.map((route) => withAccessCheck(route, dispatch));
+}
+
+/** The routes of calls check for themselves, because their body may repeat a parameter of the query. */
+function withQueryCheck(route: Route): Route {
+  return {
+    ...route,
+    handle(exchange, args) {
+      if (exchange.query.size > 0) refuseIgnored(route, undeclared(route, exchange.query), args);
+      return route.handle(exchange, args);
+    },
+  };
 }
 
 function withAccessCheck(route: Route, dispatch: Dispatch): Route {

@@ -52,7 +52,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
           amounts: { description: 'Imports amounts of one currency as a money column.' },
           prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
           name: { description: 'The file name of a document, which becomes the title of its note.' },
-          fallback: { description: 'Stores the keys of an archive or a document on this device if no quorum answers.' },
+          fallback: { description: 'Stores the keys on this device if no quorum answers.' },
         },
         body: {
           ...SPREADSHEET,
@@ -73,6 +73,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
           contentType: request.headers['content-type'] ?? '',
           dryRun: dryRun === true,
           readsAmounts: amounts === true,
+          isHereEnough: fallback === true,
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
           ...(typeof sheet === 'string' && { sheet }),
@@ -91,6 +92,8 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         if (!Buffer.isBuffer(body)) return sendJson(response, 200, body);
         refuseForm(options.contentType);
         refuseOneLine(options.contentType, body);
+        if (prefix !== undefined && prefix !== '')
+          throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
         sendJson(response, 200, await importSheet(engine, body, options));
       },
     },
@@ -106,7 +109,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         parameters: {
           format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx', 'zip'] },
           reachable: {
-            description: `For a zip: exports what can be read now. The trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
+            description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
           },
         },
         responses: {
@@ -129,7 +132,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), {
-          isHereEnough: exportsReachable(engine),
+          isHereEnough: exportsReachable(engine, reachable),
         });
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
