@@ -2,7 +2,16 @@
 import { COLUMNS_BUCKET } from '../../p2p/index.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../contract/api-error.ts';
-import type { Access, ApiEvent, CallName, MembershipInfo, ReadResult, Result, WriteResult } from '../contract/index.ts';
+import type {
+  Access,
+  ApiEvent,
+  CallName,
+  MembershipInfo,
+  Params,
+  ReadResult,
+  Result,
+  WriteResult,
+} from '../contract/index.ts';
 import { toApiEvent } from '../engine/outcomes.ts';
 import { requireAccess } from '../engine/access.ts';
 import { engineOf } from '../engine/call.ts';
@@ -53,6 +62,8 @@ export interface Dispatch {
 }
 
 export interface BytesRead {
+  /** The validated parameters. */
+  readonly params: Params<'get'>;
   readonly outcome: ReadOutcome;
   /** Converts the outcome to the result of `get`. */
   result(): Promise<ReadResult>;
@@ -89,7 +100,7 @@ export function createDispatch(backend: Backend): Dispatch {
       measured('get', async () => {
         const checked = checkParams(CALLS.get.params, params);
         const outcome = await readCounted(engineOf(backend), checked);
-        return { outcome, result: () => withMoves(engineOf(backend), checked, outcome) };
+        return { params: checked, outcome, result: () => withMoves(engineOf(backend), checked, outcome) };
       }),
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
     engine: () => engineOf(backend),

@@ -29,14 +29,15 @@ export async function warnOfAbsent(call: Invocation, what: string, away: readonl
     call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
 }
 
+/** Rewrites the query parameter that a refused read recommends as an option. */
+export function inOptionSpelling(message: string): string {
+  return message.replace(' r=one ', ' --r one ');
+}
+
 /** Rethrows a quorum failure with the names of the devices that did not reply. */
 export async function refusedWithNames(call: Invocation, error: unknown): Promise<never> {
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
   const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;
-  if (silent.length === 0) throw error;
-  throw new CliError(
-    error.exitCode,
-    `${error.message} Without an answer, and may have it: ${await namesOf(call, silent)}`,
-    error.api,
-  );
+  const names = silent.length === 0 ? '' : ` Without an answer, and may have it: ${await namesOf(call, silent)}`;
+  throw new CliError(error.exitCode, inOptionSpelling(error.message) + names, error.api);
 }

@@ -1,5 +1,6 @@
 /** The command that writes, deletes and reads many keys in one request. */
 import type { BatchResult } from '../contract/index.ts';
+import { inOptionSpelling } from './absent.ts';
 import { exitCodeOf, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { readJson } from './json-input.ts';
@@ -38,7 +39,7 @@ function exitCodeOfItem(item: Item): ExitCode {
 }
 
 function summaryOf(item: Item): string {
-  if ('code' in item) return item.message;
+  if ('code' in item) return inOptionSpelling(item.message);
   if ('copies' in item) return `context ${item.context}`;
   const [only, ...others] = item.siblings;
   if (only === undefined || others.length > 0) return `${item.siblings.length} siblings`;

@@ -57,6 +57,11 @@ export class CliError extends Error {
     this.exitCode = exitCode;
     this.api = api;
   }
+
+  /** The API's error code. */
+  get code(): string | undefined {
+    return this.api?.code;
+  }
 }
 
 /** Returns 4 if importing the same file again may succeed. */

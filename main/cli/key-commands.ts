@@ -23,6 +23,7 @@ import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-file
 import { at, ConnectionLost, type MemberRequest, type MemberClient } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../formats/shell-word.ts';
+import { type ReadChoice, readForWrite } from '../shared/reads.ts';
 import { show, showName, table } from './table.ts';
 
 const PREVIEW_CHARS = 40;
@@ -128,7 +129,7 @@ export async function del(call: Invocation): Promise<ExitCode> {
 async function seenContext(call: Invocation, severalAre: string): Promise<string | undefined> {
   const given = call.option('context');
   if (given !== undefined) return given;
-  const result = await read(call);
+  const result = await beforeWrite(call, read);
   if (result.siblings.length < 2) return result.context;
   printSiblings(call, result);
   call.warn(severalAre);
@@ -137,7 +138,7 @@ async function seenContext(call: Invocation, severalAre: string): Promise<string
 
 /** Replaces the siblings that were just read, or those covered by `--context`, with one value. */
 export async function resolve(call: Invocation): Promise<ExitCode> {
-  const result = await read(call);
+  const result = await beforeWrite(call, read);
   const context = call.option('context') ?? result.context;
   const take = call.option('take');
   const taken = result.siblings.find(({ dot }) => dot === take);
@@ -190,7 +191,7 @@ export async function restore(call: Invocation): Promise<ExitCode> {
       '--dry-run goes with --at; "ringleaf history" shows what the version holds. Nothing was done',
     );
   if (call.option('prefix') !== undefined) call.warn('--prefix is for --at TIME: this one key is restored without it');
-  const { versions, context: known, partial } = await earlier(call);
+  const { versions, context: known, partial } = await beforeWrite(call, earlier);
   const version = versions.find((candidate) => candidate.dot === dot);
   const silent = partial?.silent.length ?? 0;
   if (version === undefined && silent > 0)
@@ -285,10 +286,16 @@ export async function where(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
-async function earlier(call: Invocation): Promise<HistoryResult> {
+/** Runs the read that a write is based on. `--w any` and `--fallback` apply to that read too. */
+function beforeWrite<T>(call: Invocation, run: (call: Invocation, choice: ReadChoice) => Promise<T>): Promise<T> {
+  const options = { r: call.option('r'), w: call.option('w'), fallback: call.fallback };
+  return readForWrite(options, (choice) => run(call, choice));
+}
+
+async function earlier(call: Invocation, { r }: ReadChoice = {}): Promise<HistoryResult> {
   return (await call.client.json({
     path: `${keyPath(call)}/history`,
-    query: { r: call.option('r'), timeoutMs: call.option('timeout-ms') },
+    query: { r: r ?? call.option('r'), timeoutMs: call.option('timeout-ms') },
   })) as HistoryResult;
 }
 
@@ -302,9 +309,10 @@ function preview(sibling: Sibling): string {
     : line;
 }
 
-async function read(call: Invocation): Promise<ReadResult> {
+async function read(call: Invocation, { r }: ReadChoice = {}): Promise<ReadResult> {
+  const query = { ...readQuery(call), ...(r && { r }) };
   const result = (await call.client
-    .json({ path: keyPath(call), query: readQuery(call), headers: { accept: 'application/json' } })
+    .json({ path: keyPath(call), query, headers: { accept: 'application/json' } })
     .catch((error: unknown) => refusedWithNames(call, error))) as ReadResult;
   if (result.away !== undefined) await warnOfAbsent(call, 'this may be old', result.away);
   else if (result.maybeStale === true) call.warn('this may be old: too few of the devices that keep it could be asked');

@@ -72,7 +72,12 @@ async function getAll<T>(
     await sendAll(keys, items, options, operation);
     for (const [index, { key, answer }] of items.entries()) {
       try {
-        const entry = await keys.entryOf(key, answer instanceof Error ? absent(answer) : (answer as Found), operation);
+        const entry = await keys.entryOf(
+          key,
+          answer instanceof Error ? absent(answer) : (answer as Found),
+          options,
+          operation,
+        );
         results.push({ key, ok: true, value: await valueOf(key, entry, options.resolve) });
         seen.set(ids[index], entry.context);
       } catch (error) {

@@ -57,7 +57,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
     update: (key, change, given) =>
       call(given, (options, operation) =>
         turns.run(idOf(bucket, key), operation.signal, async () => {
-          const entry = await keys.read(key, options, operation);
+          const entry = await keys.read(key, options, operation, options);
           const value = await change(await valueOf(key, entry, options.resolve));
           if (value === undefined) throw new TypeError('The function given to update returned no value.');
           operation.signal.throwIfAborted();

@@ -1,5 +1,6 @@
 /** Reads and writes single keys of one bucket, with retries. The caller supplies contexts. */
 import type { ReadResult, Sibling } from '../contract/index.ts';
+import { readForWrite } from '../shared/reads.ts';
 import { checkText, type Codec } from './codecs.ts';
 import type { Connection, Operation } from './connection.ts';
 import { hasCode } from './error-kinds.ts';
@@ -27,13 +28,16 @@ export class Keys<T> {
     this.codec = codec;
   }
 
-  async read(key: string, { r, sloppy, timeoutMs }: ReadOptions, operation: Operation): Promise<Entry<T>> {
-    const request = { path: this.#path(key), query: { r, sloppy, timeoutMs }, headers: { accept: 'application/json' } };
-    const result = await operation
+  /** @param write The options of the write that is based on this read, if there is one. */
+  async read(key: string, options: ReadOptions, operation: Operation, write: WriteOptions = {}): Promise<Entry<T>> {
+    const attempt = async (used: ReadOptions) => {
+      const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
+      return { used, result: await this.connection.json<ReadResult>(request, operation.signal).catch(absent) };
+    };
+    const { used, result } = await operation
       .backoff()
-      .retry(() => this.connection.json<ReadResult>(request, operation.signal))
-      .catch(absent);
-    return this.entryOf(key, result, operation);
+      .retry(() => readForWrite({ ...write, r: options.r }, (choice) => attempt({ ...options, ...choice })));
+    return this.entryOf(key, result, used, operation);
   }
 
   async write(write: Write, { w, sloppy, timeoutMs, fallback }: WriteOptions, operation: Operation): Promise<Written> {
@@ -57,20 +61,20 @@ export class Keys<T> {
   }
 
   /** @throws RingleafError `BAD_VALUE` if a sibling cannot be decoded. */
-  async entryOf(key: string, result: Found, operation: Operation): Promise<Entry<T>> {
+  async entryOf(key: string, result: Found, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
     const siblings: Version<T>[] = [];
-    for (const sibling of result.siblings) siblings.push(await this.#versionOf(key, sibling, operation));
+    for (const sibling of result.siblings) siblings.push(await this.#versionOf(key, sibling, options, operation));
     // An ancestor in another format must not make the key unreadable.
-    const base = result.base && (await this.#versionOf(key, result.base, operation).catch(unlessBadValue));
+    const base = result.base && (await this.#versionOf(key, result.base, options, operation).catch(unlessBadValue));
     const { context, baseIsOld = false, maybeStale = false } = result;
     return { siblings, base, baseIsOld, context, maybeStale };
   }
 
-  async #versionOf(key: string, sibling: Sibling, operation: Operation): Promise<Version<T>> {
+  async #versionOf(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
     const { value, encoding, text, file, dot, writtenBy, writtenAt } = sibling;
     const facts = { contentType: (file ?? sibling).contentType, dot, writtenBy, writtenAt };
     if (value === null) return { value: undefined, ...facts };
-    const request = { path: this.#path(key), query: { version: dot } };
+    const request = { path: this.#path(key), query: { ...readQuery(options), version: dot } };
     const bytes =
       file === undefined
         ? Buffer.from(value, encoding)
@@ -87,6 +91,10 @@ export class Keys<T> {
   #path(key: string): readonly string[] {
     return ['buckets', this.bucket, 'keys', checkText(key, 'key')];
   }
+}
+
+function readQuery({ r, sloppy, timeoutMs }: ReadOptions) {
+  return { r, sloppy, timeoutMs };
 }
 
 export type Found = Pick<ReadResult, 'siblings' | 'context' | 'base' | 'baseIsOld' | 'maybeStale'>;

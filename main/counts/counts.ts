@@ -6,12 +6,14 @@ import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } 
 import type { Engine, Log } from '../engine/engine.ts';
 import { withFallback } from '../engine/offline-fallback.ts';
 import { execute, toIso, toWriteResult } from '../engine/outcomes.ts';
+import { withTimeLimit } from '../engine/time-limit.ts';
 import { movementsOf, parseDecimal, SCALE_MAX } from '../formats/movements.ts';
 import { counted } from '../moves/counted.ts';
 import { isFollowedIn } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../shared/messages/errors.ts';
+import { readForWrite, readOptionsOf } from '../shared/reads.ts';
 import { type Addition, type CountPorts, prepareAddition } from './add.ts';
 import { attemptsIn, LEDGER_SETTINGS } from './ledger.ts';
 
@@ -53,9 +55,13 @@ export class Counts {
     add: readonly FieldAddition[],
   ): Promise<PatchResult> {
     const { engine } = this.#init;
-    const [name, ports, additions] = [{ bucket, key }, this.#ports(), add.map(toAddition)];
-    const mayBeAlone = options.fallback === true || options.w === 'any';
-    const read = await (mayBeAlone ? ports.keys.read(name) : execute(engine, { kind: 'get', ...name }, 'read'));
+    const [name, ports, additions] = [
+      { bucket, key },
+      this.#ports(withTimeLimit(engine, options)),
+      add.map(toAddition),
+    ];
+    const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
+    const read = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
     if (read.siblings.some(isLive)) await this.#prepare(bucket);
     const put = await prepareAddition(ports, name, read, { additions, writeId });
     const write = await withFallback({ ...options, ...put }, async (command) =>
@@ -149,8 +155,8 @@ export class Counts {
     );
   }
 
-  #ports(): CountPorts {
-    const { engine, store, self } = this.#init;
+  #ports(engine = this.#init.engine): CountPorts {
+    const { store, self } = this.#init;
     return { ...movePortsOf(engine), store, self, random: randomUUID };
   }
 }

@@ -3,7 +3,7 @@
  * device with a read-only disk lacks newer writes, and the history does not include current versions.
  */
 import { ApiError } from '../contract/api-error.ts';
-import type { HistoryResult, KeyName, ReadResult, Sibling } from '../contract/index.ts';
+import type { HistoryResult, KeyName, ReadOptions, ReadResult, Sibling } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
 
 export interface Asked {
@@ -13,11 +13,17 @@ export interface Asked {
   ) => HistoryResult | Promise<HistoryResult>;
 }
 
+export type VersionedKey = KeyName & Pick<ReadOptions, 'timeoutMs'>;
+
 /**
  * @returns `undefined` if no device has the version. @throws ApiError `QUORUM_UNREACHABLE` if too few devices replied
  * to be sure.
  */
-export async function findVersion({ get, history }: Asked, name: KeyName, dot: string): Promise<Sibling | undefined> {
+export async function findVersion(
+  { get, history }: Asked,
+  name: VersionedKey,
+  dot: string,
+): Promise<Sibling | undefined> {
   const isIt = (one: Sibling): boolean => one.dot === dot;
   const r = 'one';
   const here = (await get({ ...name, r })).siblings.find(isIt);
@@ -26,8 +32,8 @@ export async function findVersion({ get, history }: Asked, name: KeyName, dot: s
   return earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt) ?? versionIn(earlier, dot);
 }
 
-/** Like `findVersion`, for a caller that has already checked the current siblings. */
-export function versionIn({ versions, replies, partial }: HistoryResult, dot: string): Sibling | undefined {
+/** @throws ApiError `QUORUM_UNREACHABLE` if the version is missing, and some devices did not reply. */
+function versionIn({ versions, replies, partial }: HistoryResult, dot: string): Sibling | undefined {
   const found = versions.find((one) => one.dot === dot);
   const silent = partial?.silent ?? [];
   if (found !== undefined || silent.length === 0) return found;

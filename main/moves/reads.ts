@@ -4,6 +4,7 @@ import type { HistoryResult, KeyName, Params, ReadResult } from '../contract/ind
 import type { Engine } from '../engine/engine.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../engine/outcomes.ts';
+import { withTimeLimit } from '../engine/time-limit.ts';
 import { hasMovements } from '../formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
 import { contextOf, hasQuestions } from './marks.ts';
@@ -25,7 +26,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>):
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
   const read = await readKey(engine, params);
-  return needsAligning(read) ? withCounts(engine, params, read) : read;
+  return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
 }
 
 /** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
@@ -40,10 +41,10 @@ export async function withCounts(engine: Engine, { bucket, key }: KeyName, read:
 }
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
-export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadResult> {
+export async function withMoves(engine: Engine, params: Params<'get'>, read: ReadOutcome): Promise<ReadResult> {
   if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
     return toReadResult(read, whoIn(engine));
-  const [ports, name] = [movePortsOf(engine), { bucket, key }];
+  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
   const [to, otherTitle] = await Promise.all(
     [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
   );
@@ -52,7 +53,7 @@ export async function withMoves(engine: Engine, { bucket, key }: KeyName, read: 
 
 export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
-  const [ports, name] = [movePortsOf(engine), { bucket: params.bucket, key: params.key }];
+  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
   const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
   return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));

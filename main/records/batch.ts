@@ -27,6 +27,7 @@ import { readCounted, withMoves } from '../moves/reads.ts';
 import { BATCH_BYTES_MAX } from './batch-params.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { missingKey } from './missing-key.ts';
+import { rethrowWithAdvice } from './read-advice.ts';
 
 /** Once the values of an answer reach this size, its remaining gets fail with `VALUE_TOO_LARGE`. */
 const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
@@ -151,7 +152,8 @@ async function getAll(
 async function getOne(engine: Engine, options: InBucket<ReadOptions>, key: string): Promise<BatchRead | BatchFailure> {
   try {
     const params = { key: toKey(key), ...options };
-    const result = await withMoves(engine, params, await readCounted(engine, params));
+    const read = await readCounted(engine, params).catch((error: unknown) => rethrowWithAdvice(error, params.r));
+    const result = await withMoves(engine, params, read);
     const missing = missingKey(result);
     if (missing !== undefined) return { key, status: 404, ...missing };
     return { key, status: result.siblings.length > 1 ? 300 : 200, ...result };

@@ -9,7 +9,7 @@ import type { Api, FieldPatch, Params, PatchResult, ReadResult } from '../contra
 import { readRecord, withField } from '../shared/fields/record.ts';
 import { parseSource } from '../shared/merge/json-source.ts';
 import { t } from '../shared/messages/errors.ts';
-import { readKey } from '../shared/reads.ts';
+import { readForWrite, readOptionsOf } from '../shared/reads.ts';
 
 interface RecordVersion {
   readonly text: string;
@@ -26,7 +26,7 @@ interface RecordVersion {
  */
 export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
   const { bucket, key, fields, seen, ...options } = params;
-  const read = await (options.fallback === true ? readKey(api, { bucket, key }) : api.get({ bucket, key }));
+  const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
   const current = recordIn(read);
   const isConditional = fields.every(({ ifOneOf }) => ifOneOf !== undefined);
   if (current === undefined && !isConditional) throw notOneRecord(read);

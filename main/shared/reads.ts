@@ -1,5 +1,5 @@
 /** Reads that fall back to one device when no quorum answers. The window and the member's record operations use them. */
-import type { Api, ErrorCode, HistoryResult, KeyName, ReadResult } from '../contract/index.ts';
+import type { Api, ErrorCode, HistoryResult, KeyName, ReadResult, WriteOptions } from '../contract/index.ts';
 
 export const NOTHING_READ: ReadResult = { context: '', siblings: [], replies: [], needed: 0, acks: 0 };
 
@@ -31,7 +31,29 @@ export async function readHistory(api: Pick<Api, 'history'>, { bucket, key }: Ke
   return api.history({ ...params, r: 'one' });
 }
 
-/** Matches both the member's `ApiError` and the window's `CallError`. */
+/**
+ * Runs the read that a write is based on. If the write accepts a single copy, a read that finds no quorum is repeated
+ * with `r: 'one'`, unless the caller has chosen `r`.
+ */
+export async function readForWrite<T>(
+  { r, w, fallback }: { readonly [Name in 'r' | 'w' | 'fallback']?: unknown },
+  read: (choice: Pick<ReadChoice, 'r'>) => T | Promise<T>,
+): Promise<T> {
+  try {
+    return await read({});
+  } catch (error) {
+    const acceptsOneCopy = fallback === true || w === 'any' || w === 'one' || Number(w) === 1;
+    if (r !== undefined || !acceptsOneCopy || !hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+    return read({ r: 'one' });
+  }
+}
+
+/** Selects the options of a write that also apply to the read that it is based on. */
+export function readOptionsOf({ sloppy, timeoutMs }: WriteOptions): Pick<WriteOptions, 'sloppy' | 'timeoutMs'> {
+  return { ...(sloppy !== undefined && { sloppy }), ...(timeoutMs !== undefined && { timeoutMs }) };
+}
+
+/** Matches the errors of the member, the window, the client and the command line. */
 export function hasCode(error: unknown, code: ErrorCode): boolean {
   return typeof error === 'object' && error !== null && 'code' in error && error.code === code;
 }

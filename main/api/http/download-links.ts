@@ -7,7 +7,6 @@ import { FileTransfers } from './file-transfers.ts';
 import type { Operation } from './operation.ts';
 import type { Handler, Route } from './router.ts';
 import { LINKS_DIR } from '../../files/file-links.ts';
-import { findVersion } from '../../files/one-version.ts';
 
 const OPERATION: Operation = {
   id: 'download',
@@ -34,12 +33,7 @@ export function linkRoute(own: Dispatch, teams?: WindowTeams): Route {
     transfersByTeam.set(dispatch, transfers);
     // Force a download: untrusted HTML must not render on this member's origin.
     exchange.response.setHeader('Content-Disposition', 'attachment');
-    const found = await findVersion(
-      { get: (name) => dispatch.call('get', name), history: (name) => dispatch.call('history', name) },
-      link.name,
-      link.dot,
-    );
-    await transfers.sendFound(exchange, found);
+    await transfers.sendVersion(exchange, link.name, link.dot);
   };
   return { method: 'GET', path: `/${LINKS_DIR}/:id`, needs: 'reader', operation: OPERATION, handle };
 }

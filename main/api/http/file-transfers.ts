@@ -4,11 +4,11 @@ import { checkFileSize, type EncodedManifest } from '../../files/uploads.ts';
 import { PART_BYTES, manifestOf } from '../../formats/manifest.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { sendContent } from './content.ts';
-import type { ReadResult, Sibling, UploadProgress } from '../../contract/index.ts';
+import type { Sibling, UploadProgress } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../formats/names.ts';
-import { versionIn } from '../../files/one-version.ts';
+import { type Asked, findVersion, type VersionedKey } from '../../files/one-version.ts';
 import { checkParams, checkWriteId, writeParams } from '../../formats/schemas.ts';
 
 /** Uploads and downloads combined. Each uses about 3 MiB. */
@@ -84,20 +84,22 @@ export class FileTransfers {
     await (manifestOf(sibling) === undefined ? send() : this.#inTurn(send));
   }
 
-  /** Sends the sibling or earlier version with the given dot. @throws ApiError `NOT_FOUND`, `QUORUM_UNREACHABLE`. */
+  /**
+   * Sends the sibling or earlier version with the given dot.
+   * @param known Versions that the caller has already read.
+   * @throws ApiError `NOT_FOUND` if the version is missing or is a deletion, or `QUORUM_UNREACHABLE`.
+   */
   async sendVersion(
     exchange: Exchange,
-    { name, result, dot }: { readonly name: Name; readonly result: ReadResult; readonly dot: string },
+    name: VersionedKey,
+    dot: string,
+    known: readonly Sibling[] = [],
   ): Promise<void> {
-    const sibling = result.siblings.find((one) => one.dot === dot);
-    await this.sendFound(
-      exchange,
-      sibling ?? versionIn(await this.#dispatch.call('history', { ...name, withOlder: true }), dot),
-    );
-  }
-
-  /** @throws ApiError `NOT_FOUND` if the version is missing or is a deletion. */
-  async sendFound(exchange: Exchange, found: Sibling | undefined): Promise<void> {
+    const asked: Asked = {
+      get: (params) => this.#dispatch.call('get', params),
+      history: (params) => this.#dispatch.call('history', params),
+    };
+    const found = known.find((one) => one.dot === dot) ?? (await findVersion(asked, name, dot));
     if (found === undefined || found.deleted) throw new ApiError('NOT_FOUND', 'There is no such version.');
     await this.send(exchange, found);
   }

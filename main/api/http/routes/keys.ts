@@ -18,6 +18,7 @@ import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 import { toContentType } from '../../../formats/values.ts';
 import { readText } from '../../../formats/charset.ts';
+import { rethrowWithAdvice } from '../../../records/read-advice.ts';
 import { missingKey, noSuchKey } from '../../../records/missing-key.ts';
 import { parseSource, type SourceNode } from '../../../shared/merge/json-source.ts';
 
@@ -82,10 +83,13 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       },
       async handle(exchange, args) {
         const { version, ...options } = pick(exchange.query, GET_QUERY);
-        const read = await dispatch.read({ ...args, ...options });
-        if (typeof version === 'string')
-          await transfers.sendVersion(exchange, { name: args, result: await read.result(), dot: version });
-        else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, await read.result(), transfers);
+        const read = await dispatch
+          .read({ ...args, ...options })
+          .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
+        if (typeof version === 'string') {
+          const { r: _, sloppy: __, here: ___, ...name } = read.params;
+          await transfers.sendVersion(exchange, name, version, (await read.result()).siblings);
+        } else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, await read.result(), transfers);
       },
     },
     {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { HistoryResult, ReadResult, Sibling } from '../../../../main/contract/index.ts';
-import { findVersion, versionIn } from '../../../../main/files/one-version.ts';
+import { findVersion } from '../../../../main/files/one-version.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 const version = (dot: string): Sibling => ({
@@ -37,7 +37,6 @@ test('TS-129 a version is reported missing only if all replicas replied', async 
     facts: { needed: 2, acks: 1, durable: 0, silent: ['ben'] },
   });
   assert.equal(await findVersion({ ...asked, history: () => history([]) }, NAME, 'a:2'), undefined);
-  assert.throws(() => versionIn(history(['ben']), 'a:2'), { code: 'QUORUM_UNREACHABLE' });
 });
 
 test('TS-129 a version that only others have is found while one is silent', async () => {
