@@ -20,6 +20,7 @@ import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { ApiErrorBody, ImportReport } from '../contract/index.ts';
 import type { FileLine } from '../formats/json-lines.ts';
+import { isOwnBucket } from '../formats/names.ts';
 import { splitLines } from '../formats/json-lines.ts';
 import { NewKeys } from '../engine/new-keys.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
@@ -267,11 +268,15 @@ class ImportRun {
     return true;
   }
 
-  /** With `bringBack`, writes the values that the import skipped as superseded or changed. */
+  /**
+   * With `bringBack`, writes the values that the import skipped as superseded or changed. Internal buckets only merge,
+   * because other keys rely on their later entries.
+   */
   async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
     if (
       !this.#bringsBack ||
       command.kind === 'import-bucket' ||
+      isOwnBucket(command.bucket) ||
       outcome.kind !== 'imported' ||
       outcome.superseded + outcome.changed === 0
     )

@@ -27,7 +27,7 @@ import {
   originMark,
   originsIn,
 } from './marks.ts';
-import { readMoves, type MovePorts } from './move-log.ts';
+import { EMPTY_LOG, readLog, type MovePorts } from './move-log.ts';
 import { type Content, isLive } from './writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
@@ -58,7 +58,7 @@ export function staysOf(lineage: Lineage, context: CausalContext): readonly [str
 
 /** The moves away from a key that a context has seen. @throws ApiError `QUORUM_UNREACHABLE` if one has not arrived. */
 export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
-  const log = departuresIn(context).length === 0 ? [] : await readMoves(ports, logOf(name));
+  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
   const lineage = new Lineage(context, log);
   if (!lineage.isComplete) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
   return lineage;

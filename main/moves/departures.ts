@@ -3,7 +3,7 @@ import type { KeyMove, KeyName } from '../contract/index.ts';
 import { toIso } from '../engine/outcomes.ts';
 import { Lineage } from './lineage.ts';
 import { logOf } from './marks.ts';
-import { readMoves, type MovePorts } from './move-log.ts';
+import { readLog, type MovePorts } from './move-log.ts';
 import { isDeparture } from './writes.ts';
 
 /** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
@@ -18,7 +18,7 @@ export async function moveBehind(
     ({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt,
   );
   if (written === undefined) return undefined;
-  const { lastMove: move, isComplete } = new Lineage(written.past, await readMoves(ports, logOf(name)));
+  const { lastMove: move, isComplete } = new Lineage(written.past, await readLog(ports, logOf(name)));
   if (move === undefined || !isComplete) return undefined;
   const facts = { to: move.to, at: toIso(move.at) };
   if (move.fork !== undefined) return { ...facts, joins: true };

@@ -15,7 +15,7 @@ import {
   logOf,
   type Arrival,
 } from './marks.ts';
-import { readMoves, type Move, type MovePorts } from './move-log.ts';
+import { EMPTY_LOG, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
 
 /** The longest chain of moves that is followed. */
 export const HOPS_MAX = 256;
@@ -25,6 +25,8 @@ export class Lineage {
   readonly moves: readonly Move[];
   /** False if the context has a departure whose log entry has not arrived yet. */
   readonly isComplete: boolean;
+  /** The departures whose log entries will never arrive. */
+  readonly lost: readonly string[];
   readonly #values: readonly Dot[];
   readonly #seen = new WeakMap<CausalContext, readonly Move[]>();
   readonly #arrivals = new WeakMap<CausalContext, readonly Arrival[]>();
@@ -33,22 +35,28 @@ export class Lineage {
    * @param context Covers the key's siblings.
    * @param versions The key's known versions. Only `departureOf` and `isSameNote` need them.
    */
-  constructor(context: CausalContext, log: readonly Move[], versions: readonly ReadSibling[] = []) {
-    this.moves = log
+  constructor(context: CausalContext, log: MoveLog, versions: readonly ReadSibling[] = []) {
+    this.moves = log.moves
       .filter((move) => hasMark(context, departureMark(move)))
       .toSorted((a, b) => byRank(a.arrival, b.arrival));
     // The log drops its oldest entries, but later entries cover them.
-    const known = new Set(this.moves.flatMap((move) => [move.id, ...departuresIn(move.context)]));
-    this.isComplete = departuresIn(context).every((id) => known.has(id));
+    const known = new Set(this.moves.flatMap((move) => departuresIn(move.context)));
+    const unlogged = departuresIn(context).filter((id) => !this.moves.some((move) => move.id === id));
+    this.lost = unlogged.filter((id) => log.isOverwritten || log.lost.includes(id));
+    this.isComplete = unlogged.every((id) => known.has(id) || this.lost.includes(id));
     this.#values = [
       ...versions.filter(({ value }) => value !== undefined).map(({ dot }) => dot),
       ...this.moves.flatMap((move) => move.versions),
     ].map(dotOf);
   }
 
-  /** The move that no other move has seen. Among concurrent ones, it is the one with the highest rank. */
+  /**
+   * The move that no other move has seen. Among concurrent ones, it is the one with the highest rank. `undefined` if a
+   * lost move may be later.
+   */
   get lastMove(): Move | undefined {
-    return this.moves.find((move) => !this.moves.some(({ context }) => hasMark(context, departureMark(move))));
+    const last = this.moves.find((move) => !this.moves.some(({ context }) => hasMark(context, departureMark(move))));
+    return last && this.lost.every((id) => hasMark(last.context, departureMark({ id }))) ? last : undefined;
   }
 
   /** The moves that a writer with this context had seen. */
@@ -121,7 +129,7 @@ export async function lineageOf(
   earlier: readonly ReadSibling[] = [],
 ): Promise<Lineage> {
   const context = contextOf(state);
-  const log = departuresIn(context).length === 0 ? [] : await readMoves(ports, logOf(name));
+  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
   return new Lineage(context, log, [...state.siblings, ...earlier]);
 }
 

@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../p2p/index.ts';
-import type { BucketSettings, CausalContext, ReadOutcome } from '../../p2p/index.ts';
+import type { BucketSettings, CausalContext, ReadSibling } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import type { BulkAccess } from '../engine/offline-fallback.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
@@ -42,6 +42,22 @@ export interface Move {
   readonly fork?: { readonly at: KeyName; readonly context: CausalContext };
 }
 
+export interface MoveLog {
+  /** Oldest first. */
+  readonly moves: readonly Move[];
+  /** The ids of moves whose entries an overwrite has destroyed. */
+  readonly lost: readonly string[];
+  /**
+   * A release up to 0.3 has overwritten the log from a backup, and `lost` has not been recorded yet. Every missing entry
+   * then counts as lost.
+   */
+  readonly isOverwritten: boolean;
+  /** False if a sibling is damaged or has a later format. */
+  readonly isWhole: boolean;
+}
+
+export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, isWhole: true };
+
 /** Every device has the log, so that it can follow moves offline. */
 export const LOG_SETTINGS: BucketSettings = {
   ...DEFAULT_SETTINGS,
@@ -55,6 +71,8 @@ export const LOG_SETTINGS: BucketSettings = {
 const FORMAT = 1;
 /** Entries kept for one key. Each contains a context that grows with every move. */
 const MOVES_MAX = 32;
+/** The write ids of `backup/overwrite.ts`. */
+const OVERWRITE_ID = /^[0-9a-f]{32}$/;
 
 const name = v.object({ bucket: v.string(), key: v.string() });
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
@@ -89,30 +107,43 @@ const stored = v.pipe(
         fork: v.exactOptional(v.object({ at: name, context: storedContext })),
       }),
     ),
+    lost: v.exactOptional(v.array(v.string())),
   }),
 );
 
-export async function readMoves({ keys }: MovePorts, log: string): Promise<readonly Move[]> {
-  return movesIn(await keys.read({ bucket: MOVES_BUCKET, key: log })).moves;
+export async function readLog({ keys }: MovePorts, log: string): Promise<MoveLog> {
+  return logIn(await keys.read({ bucket: MOVES_BUCKET, key: log }));
 }
 
-/** The entries of a log, oldest first. `isWhole` is false if a sibling is damaged or has a later format. */
-export function movesIn({ siblings }: ReadOutcome): { readonly moves: readonly Move[]; readonly isWhole: boolean } {
+export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {
+  return (await readLog(ports, log)).moves;
+}
+
+export function logIn({ siblings }: { readonly siblings: readonly Pick<ReadSibling, 'value' | 'writeId'>[] }): MoveLog {
   const parsed = siblings.flatMap(({ value }) => (value ? [v.safeParse(stored, Buffer.from(value).toString())] : []));
-  const all = parsed.flatMap((result) => (result.success ? result.output.moves : []));
+  const records = parsed.flatMap((result) => (result.success ? [result.output] : []));
+  const all = records.flatMap(({ moves }) => moves);
   return {
     moves: [...new Map(all.map((move) => [move.id, move])).values()].sort((a, b) => a.at - b.at),
-    isWhole: parsed.every(({ success }) => success),
+    lost: records.flatMap(({ lost = [] }) => lost),
+    isOverwritten: siblings.some(({ writeId }) => OVERWRITE_ID.test(writeId)),
+    isWhole: records.length === parsed.length,
   };
 }
 
 export function addMove(ports: MovePorts, move: Move): Promise<void> {
-  return writeLog(ports, logOf(move.from), [move], '');
+  return writeLog(ports, logOf(move.from), { moves: [move], lost: [] }, '');
 }
 
 /** Replaces the siblings that `token` covers by one record. */
-export async function writeLog({ keys }: MovePorts, log: string, moves: readonly Move[], token: string): Promise<void> {
-  const text = JSON.stringify({ version: FORMAT, moves: moves.slice(-MOVES_MAX) }, withContexts);
+export async function writeLog(
+  { keys }: MovePorts,
+  log: string,
+  { moves, lost }: Pick<MoveLog, 'moves' | 'lost'>,
+  token: string,
+): Promise<void> {
+  const record = { version: FORMAT, moves: moves.slice(-MOVES_MAX), ...(lost.length > 0 && { lost }) };
+  const text = JSON.stringify(record, withContexts);
   await keys.write({
     bucket: MOVES_BUCKET,
     key: log,

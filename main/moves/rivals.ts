@@ -6,7 +6,7 @@ import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../p2p/
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
-import { addMove, isFollowedIn, movesIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
 import { DEPARTED, writeStep } from './writes.ts';
 
 /** An entry whose departure is still missing after this long was abandoned, or its deletion has been collected. */
@@ -14,11 +14,12 @@ const ABANDONED_MS = 30 * 24 * 3_600_000;
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
-  const { moves, isWhole } = movesIn(read);
+  const stored = logIn(read);
+  const { moves, isWhole } = stored;
   const from = moves[0]?.from;
   if (from === undefined) return false;
   const history = await ports.keys.history(from);
-  const lineage = new Lineage(contextOf(history), moves, [...history.siblings, ...history.versions]);
+  const lineage = new Lineage(contextOf(history), stored, [...history.siblings, ...history.versions]);
   if (!lineage.isComplete) return false;
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
@@ -27,7 +28,7 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
-  await writeLog(ports, log, moves, read.context);
+  await writeLog(ports, log, { moves, lost: lineage.lost }, read.context);
   return true;
 }
 
