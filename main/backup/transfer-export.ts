@@ -1,6 +1,6 @@
 /**
  * Exports buckets and keys in order, as JSON Lines (`backup-line.ts`). A failed read fails the export, so that a
- * partial backup never looks complete.
+ * partial backup never looks complete. Notes that the listing has missed because they moved come last.
  *
  * With too few devices online, an export may contain only what is reachable. This happens on request, and on a device
  * that has not fetched all of its partitions, such as one restored from a copy. The caller is warned before the first
@@ -27,6 +27,8 @@ import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry } from '../engine/backoff.ts';
 import { t } from '../shared/messages/errors.ts';
 import { inBatches } from '../engine/batches.ts';
+import type { KeyName } from '../contract/index.ts';
+import { NoteWalk } from '../moves/note-walk.ts';
 
 export interface ExportChoice {
   /** Exports whatever is reachable, however few devices are online. */
@@ -65,7 +67,7 @@ export async function* exportLines(
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
     choice,
   );
-  const lines = bucketLines(engine, names, settings, reading);
+  const lines = bucketLines(engine, { names, settings, isTeam: only === undefined }, reading);
   const ofColumns = settings.get(COLUMNS_BUCKET);
   yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
   if (choice.kept !== undefined) yield* keptLines(choice.kept, only);
@@ -73,23 +75,53 @@ export async function* exportLines(
 
 async function* bucketLines(
   engine: Engine,
-  names: readonly string[],
-  settings: ReadonlyMap<string, BucketSettings>,
+  { names, settings, isTeam }: Pick<Exported, 'names' | 'settings'> & { readonly isTeam: boolean },
   reading: Reading,
 ): AsyncGenerator<ExportLine, void> {
+  const { acceptsStale, isTold } = reading;
+  const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
+  const batched = inBatches(engine);
+  const read = async (name: KeyName): Promise<ExportOutcome> =>
+    expect(await ask(batched, { kind: 'export', ...name, acceptsStale }), 'exported');
+  const includes = ({ bucket }: KeyName): boolean => isTeam || names.includes(bucket);
+  const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
   const ofParts = settings.get(PARTS_BUCKET);
   let isSaid = ofParts === undefined;
-  for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
-    const own = settings.get(bucket);
-    if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
-    for await (const line of keyLines(engine, bucket, reading)) {
+  async function* linesOf(name: KeyName, found: ExportOutcome): AsyncGenerator<ExportLine, void> {
+    for await (const line of keyLines(name, found, read, reading)) {
       // Only an export with files includes the settings of the parts bucket.
       if (line.kind === 'part' && !isSaid && ofParts !== undefined)
         yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
       isSaid ||= line.kind === 'part';
-      yield bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
+      yield name.bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
     }
   }
+  for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
+    const own = settings.get(bucket);
+    if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
+    for await (const { key, found } of everyKey(engine, {
+      bucket,
+      withDeleted: true,
+      acceptsStale,
+      requiresAllOwners: !isTold,
+      listsFirst: !isTeam,
+      read: (listed, isLive) => notes.read({ bucket, key: listed }, isLive),
+    }))
+      if (found !== undefined) yield* linesOf({ bucket, key }, found);
+  }
+  const begun = new Set(names);
+  for await (const { name, found } of notes.catchUp()) {
+    if (!begun.has(name.bucket)) yield* furtherBucket(engine, name.bucket);
+    begun.add(name.bucket);
+    yield* linesOf(name, found);
+  }
+}
+
+/** The settings and columns of a bucket that notes have moved to during the export. */
+function furtherBucket(engine: Engine, bucket: string): AsyncGenerator<ExportLine, void> {
+  const own = engine.bucketsWithSettings().filter((one) => one.bucket === bucket);
+  const lines = own.map(({ settings }): ExportLine => ({ text: settingsLine(bucket, settings), kind: 'settings' }));
+  return withSchema(engine, bucket, engine.bucketSettings(COLUMNS_BUCKET), lines);
 }
 
 /**
@@ -100,7 +132,7 @@ async function* withSchema(
   engine: Engine,
   bucket: string,
   settings: BucketSettings,
-  lines: AsyncIterable<ExportLine>,
+  lines: AsyncIterable<ExportLine> | Iterable<ExportLine>,
 ): AsyncGenerator<ExportLine, void> {
   const found = await new BulkAccess(engine, true).export({ bucket: COLUMNS_BUCKET, key: bucket });
   let field = found.siblings.length === 0 ? undefined : schemaField(settings, found);
@@ -150,39 +182,28 @@ async function readingOf(
   return { acceptsStale, isTold, ...lines };
 }
 
+/** The line of a key, after those of its parts. */
 async function* keyLines(
-  engine: Engine,
-  bucket: string,
-  { acceptsStale, isTold, partLine, keyLine: ownLine }: Reading,
+  { bucket, key }: KeyName,
+  found: ExportOutcome,
+  read: (name: KeyName) => Promise<ExportOutcome>,
+  { acceptsStale, partLine, keyLine: ownLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
-  const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
-  const batched = inBatches(engine);
-  const readFrom = async (from: string, key: string): Promise<ExportOutcome> =>
-    expect(await ask(batched, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
-  const read = (key: string): Promise<ExportOutcome> => readFrom(bucket, key);
-  const readPart = (key: string): Promise<ExportOutcome | undefined> =>
-    readFrom(PARTS_BUCKET, key).catch((error: unknown) => {
+  const readPart = (part: string): Promise<ExportOutcome | undefined> =>
+    read({ bucket: PARTS_BUCKET, key: part }).catch((error: unknown) => {
       if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
       throw error;
     });
-  for await (const { key, found } of everyKey(engine, {
-    bucket,
-    withDeleted: true,
-    acceptsStale,
-    requiresAllOwners: !isTold,
-    read,
-  })) {
-    let isWithoutContents = false;
-    for (const part of partsOf(found)) {
-      const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
-      if (text !== undefined) yield { text, kind: 'part' };
-      else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
-      else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
-    }
-    if (found.siblings.length === 0) continue;
-    const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
-    yield { text, kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+  let isWithoutContents = false;
+  for (const part of partsOf(found)) {
+    const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
+    if (text !== undefined) yield { text, kind: 'part' };
+    else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
+    else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
   }
+  if (found.siblings.length === 0) return;
+  const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
+  yield { text, kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
 }
 
 async function lineWithContents(

@@ -7,7 +7,7 @@
  *                           └─► find the new keys, read the others, then write all
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
+import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../files/returning-files.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -20,7 +20,6 @@ import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { ApiErrorBody, ImportReport } from '../contract/index.ts';
 import type { FileLine } from '../formats/json-lines.ts';
-import { isOwnBucket } from '../formats/names.ts';
 import { splitLines } from '../formats/json-lines.ts';
 import { NewKeys } from '../engine/new-keys.ts';
 import { executeWithRetry } from '../engine/backoff.ts';
@@ -276,7 +275,7 @@ class ImportRun {
     if (
       !this.#bringsBack ||
       command.kind === 'import-bucket' ||
-      isOwnBucket(command.bucket) ||
+      isInternalBucket(command.bucket) ||
       outcome.kind !== 'imported' ||
       outcome.superseded + outcome.changed === 0
     )

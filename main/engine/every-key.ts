@@ -22,22 +22,38 @@ export interface Walk<T> {
   /** Selects the keys to read. */
   readonly only?: (entry: IndexEntry) => boolean;
   /** Runs for a whole group of keys at once, so it must use an engine from `inBatches`. */
-  readonly read: (key: string) => Promise<T>;
+  readonly read: (key: string, isListedLive: boolean) => Promise<T>;
   /** True if `read` reads the key's history, whose size the listing does not show. */
   readonly readsHistory?: boolean;
+  /** Lists all keys before it reads any, so that the listing still shows the keys that leave the bucket meanwhile. */
+  readonly listsFirst?: boolean;
 }
 
-/** @throws ApiError when a partition or a key cannot be read. */
+type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
+
+/**
+ * Keys may move while this runs. A caller that needs each note once reads through `moves/note-walk.ts`.
+ * @throws ApiError when a partition or a key cannot be read.
+ */
 export async function* everyKey<T>(
   engine: Engine,
-  { only = () => true, read, readsHistory = false, ...walk }: Walk<T>,
+  walk: Walk<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
-  const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway } = walk;
-  const bytesOf = ({ live, size }: IndexEntry): number => {
+  const { read, readsHistory = false, listsFirst = false } = walk;
+  const bytesOf = ({ live, size }: Listed): number => {
     if (readsHistory) return HISTORY_BYTES;
     // A listing shows only the size of the newest value.
     return live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
   };
+  const listed: (readonly Listed[])[] = [];
+  if (listsFirst) for await (const page of pagesOf(engine, walk)) listed.push(page);
+  for await (const page of listsFirst ? listed : pagesOf(engine, walk))
+    for (const group of groupsOf(page, bytesOf))
+      yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
+}
+
+async function* pagesOf(engine: Engine, walk: Walk<unknown>): AsyncGenerator<readonly Listed[], void> {
+  const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
   let after: string | undefined;
   do {
     const page = {
@@ -56,8 +72,7 @@ export async function* everyKey<T>(
     const { entries, next, partial, isMaybeStale = false } = outcome;
     if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
     onAway?.(outcome);
-    for (const group of groupsOf(entries.filter(only), bytesOf))
-      yield* await Promise.all(group.map(async ({ key }) => ({ key, found: await read(key) })));
+    yield entries.filter(only).map(({ key, live, size }) => ({ key, live, size }));
     after = next;
   } while (after !== undefined);
 }
@@ -65,7 +80,7 @@ export async function* everyKey<T>(
 /** Reads a group of keys at a time, and yields them in the given order. */
 export async function* readKeys<T>(
   keys: readonly string[],
-  read: Walk<T>['read'],
+  read: (key: string) => Promise<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
   for (const group of groupsOf(keys, () => UNSIZED_BYTES))
     yield* await Promise.all(group.map(async (key) => ({ key, found: await read(key) })));

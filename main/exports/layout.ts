@@ -18,22 +18,26 @@ export interface PlacedBucket {
   readonly bucket: string;
   /** The bucket's directory with a trailing slash. Empty in the export of one bucket. */
   readonly root: string;
-  readonly keys: readonly PlacedKey[];
+  readonly keys: PlacedKey[];
 }
 
 export class Layout implements LinkTargets {
   readonly buckets: PlacedBucket[] = [];
   readonly vault = new Vault();
   readonly #paths = new UniquePaths();
+  readonly #roots = new UniquePaths();
+  readonly #isTeam: boolean;
   readonly #linked = new Map<string, string>();
   readonly #verbatim = new Set<string>();
   #catalogue: Catalogue | undefined;
 
+  private constructor(isTeam: boolean) {
+    this.#isTeam = isTeam;
+  }
+
   static async of(listed: ReadonlyMap<string, readonly ListedKey[]>, isTeam: boolean): Promise<Layout> {
-    const layout = new Layout();
-    const roots = new UniquePaths();
-    for (const [bucket, keys] of listed)
-      await layout.#place(bucket, isTeam ? `${roots.claim(nameOfBucket(bucket))}/` : '', keys);
+    const layout = new Layout(isTeam);
+    for (const [bucket, keys] of listed) await layout.#place(layout.#addBucket(bucket), keys);
     return layout;
   }
 
@@ -63,21 +67,35 @@ export class Layout implements LinkTargets {
     return claimed;
   }
 
-  async #place(bucket: string, root: string, listed: readonly ListedKey[]): Promise<void> {
+  /** Places a key that was not listed. The export of one bucket has no directory for another. */
+  add(bucket: string, listed: ListedKey): { readonly placed: PlacedBucket; readonly key: PlacedKey } {
+    const placed = this.buckets.find((one) => !this.#isTeam || one.bucket === bucket) ?? this.#addBucket(bucket);
+    return { placed, key: this.#addKey(placed, listed, linkablePath(listed.key, listed.contentType)) };
+  }
+
+  #addBucket(bucket: string): PlacedBucket {
+    const placed = { bucket, root: this.#isTeam ? `${this.#roots.claim(nameOfBucket(bucket))}/` : '', keys: [] };
+    this.buckets.push(placed);
+    return placed;
+  }
+
+  #addKey({ bucket, root, keys }: PlacedBucket, listed: ListedKey, wanted: string): PlacedKey {
+    const key = { ...listed, path: this.claim(root + wanted) };
+    keys.push(key);
+    this.link({ bucket, key: key.key }, key.path);
+    if (key.path === key.key) this.#verbatim.add(key.path);
+    return key;
+  }
+
+  async #place(placed: PlacedBucket, listed: readonly ListedKey[]): Promise<void> {
     const giveWay = createYielder();
-    const keys: PlacedKey[] = [];
     // Keys that are valid paths go first, so `Plan.md` keeps its name and `Plan` gets the number.
     for (const isFirst of [true, false])
       for (const one of listed) {
         await giveWay();
         const wanted = linkablePath(one.key, one.contentType);
-        if ((wanted === one.key) !== isFirst) continue;
-        const path = this.claim(root + wanted);
-        keys.push({ ...one, path });
-        this.link({ bucket, key: one.key }, path);
-        if (path === one.key) this.#verbatim.add(path);
+        if ((wanted === one.key) === isFirst) this.#addKey(placed, one, wanted);
       }
-    this.buckets.push({ bucket, root, keys });
   }
 }
 

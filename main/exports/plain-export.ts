@@ -1,7 +1,7 @@
 /**
  * Turns buckets into a sequence of files, for a directory or a zip:
  *
- *     list ─► assign paths ─► records and files ─► tables ─► notes ─► list of gaps ─► manifest
+ *     list ─► assign paths ─► records and files ─► notes ─► moved keys ─► tables ─► list of gaps ─► manifest
  *
  * Notes come after records, because a link to a checklist leads to its task list. Only names stay in memory.
  */
@@ -34,6 +34,7 @@ type Files = AsyncGenerator<ExportedFile, void>;
 const GAPS_NAME = 'Not exported.txt';
 const REASONS = {
   offline: 'it is on devices that were offline',
+  moved: 'it was moved during the export, and could not be found',
   'too-large': 'the table is too large for one CSV file; its records are here as JSON',
 } as const;
 const MAYBE_STALE =
@@ -49,6 +50,10 @@ export class PlainExport {
   /** Permanent ids by `idOf` their key. */
   readonly #ids = new Map<string, string[]>();
   readonly #missing: string[] = [];
+  /** The listed keys that had no value when they were read, by `idOf`. */
+  readonly #vacated = new Map<string, { readonly placed: PlacedBucket; readonly key: PlacedKey }>();
+  /** The keys of each bucket's records, and the time of the last change. */
+  readonly #tables = new Map<PlacedBucket, { readonly records: string[]; changedMs: number }>();
   readonly #giveWay = createYielder();
   #needsManifest: boolean;
 
@@ -105,10 +110,19 @@ export class PlainExport {
   }
 
   async *#all(layout: Layout): Files {
+    // A rename takes the columns away from the listed bucket, so they are read first.
+    const schemas = new Map<string, TableSchema>();
+    for (const { bucket } of layout.buckets) schemas.set(bucket, await this.#source.schema(bucket));
+    for (const areNotes of [false, true])
+      for (const placed of layout.buckets) {
+        const keys = placed.keys.filter((key) => isNote(key) === areNotes);
+        for await (const { key, versions } of this.#read(placed, keys)) yield* this.#key(layout, placed, key, versions);
+      }
+    yield* this.#moved(layout);
     const described: object[] = [];
     for (const placed of layout.buckets) {
       const { bucket, root } = placed;
-      const { columns, views } = await this.#source.schema(bucket);
+      const { columns, views } = schemas.get(bucket) ?? (await this.#source.schema(bucket));
       this.#needsManifest ||= columns.length + views.length > 0;
       described.push({
         bucket,
@@ -116,11 +130,8 @@ export class PlainExport {
         ...(columns.length > 0 && { columns }),
         ...(views.length > 0 && { views }),
       });
-      yield* this.#recordsAndFiles(layout, placed, columns);
+      yield* this.#table(layout, placed, columns);
     }
-    for (const placed of layout.buckets)
-      for await (const { key, versions } of this.#read(placed, placed.keys.filter(isNote)))
-        yield* this.#versions(layout, placed, key, versions);
     const gaps = [...(this.#source.gaps.maybeStale === true ? [MAYBE_STALE] : []), ...this.#missing];
     if (gaps.length > 0) yield this.#derived(layout.claim(GAPS_NAME), Date.now(), `${gaps.join('\n')}\n`);
     if (!this.#needsManifest && this.#listed.every(({ role }) => role === undefined)) return;
@@ -128,26 +139,45 @@ export class PlainExport {
     yield { path: MANIFEST_NAME, modifiedMs: Date.now(), content: inChunks(lines) };
   }
 
-  async *#recordsAndFiles(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
-    const { bucket, root, keys } = placed;
-    const records: string[] = [];
-    let changedMs = 0;
-    const others = keys.filter((key) => !isNote(key));
-    for await (const { key, versions } of this.#read(placed, others)) {
-      yield* this.#versions(layout, placed, key, versions);
-      const [newest] = versions;
-      const json = newest && (await jsonOf(newest));
-      if (newest === undefined || json === undefined) continue;
-      const items = itemsIn(json);
-      if (items !== undefined && items.length > 0) {
-        const path = layout.claim(`${splitExtension(key.path)[0]}.md`);
-        layout.link({ bucket, key: key.key }, path);
-        yield this.#derived(path, newest.writtenAt, taskListOf(items), key.key);
-      } else if (items === undefined && !Array.isArray(json)) {
-        records.push(key.key);
-        changedMs = Math.max(changedMs, newest.writtenAt);
+  /** A note that has moved since the listing keeps the path of its listed key. */
+  async *#moved(layout: Layout): Files {
+    for await (const { name, listedAs, versions } of this.#source.moved()) {
+      const [newest] = versions ?? [];
+      const vacated = listedAs && this.#vacated.get(idOf(listedAs));
+      if (versions === undefined || newest === undefined) {
+        this.#missing.push(`${vacated?.key.path ?? `${name.bucket}/${name.key}`}: ${REASONS.moved}`);
+        continue;
       }
+      if (vacated === undefined) this.#counts.total += 1;
+      const { placed, key } =
+        vacated ?? layout.add(name.bucket, { key: name.key, contentType: newest.contentType, weight: newest.size });
+      yield* this.#key(layout, placed, key, versions);
     }
+  }
+
+  async *#key(layout: Layout, placed: PlacedBucket, key: PlacedKey, versions: readonly Version[]): Files {
+    const name = { bucket: placed.bucket, key: key.key };
+    const [newest] = versions;
+    if (newest === undefined) this.#vacated.set(idOf(name), { placed, key });
+    yield* this.#versions(layout, placed, key, versions);
+    const json = newest && !isNote(key) ? await jsonOf(newest) : undefined;
+    if (newest === undefined || json === undefined) return;
+    const items = itemsIn(json);
+    if (items !== undefined && items.length > 0) {
+      const path = layout.claim(`${splitExtension(key.path)[0]}.md`);
+      layout.link(name, path);
+      yield this.#derived(path, newest.writtenAt, taskListOf(items), key.key);
+    } else if (items === undefined && !Array.isArray(json)) {
+      const table = this.#tables.get(placed) ?? { records: [], changedMs: 0 };
+      table.records.push(key.key);
+      table.changedMs = Math.max(table.changedMs, newest.writtenAt);
+      this.#tables.set(placed, table);
+    }
+  }
+
+  async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
+    const { bucket, root, keys } = placed;
+    const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
     // A few JSON files among notes are attachments.
     const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
     if (columns.length === 0 && (records.length === 0 || !areRows)) return;

@@ -10,13 +10,15 @@ import { executeWithRetry } from '../engine/backoff.ts';
 import { inBatches } from '../engine/batches.ts';
 import type { Engine } from '../engine/engine.ts';
 import { everyKey, requireCompleteListing } from '../engine/every-key.ts';
-import { UNSIZED_BYTES } from '../engine/groups.ts';
+import { groupsOf, UNSIZED_BYTES } from '../engine/groups.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { expect } from '../engine/outcomes.ts';
 import type { Files } from '../files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../formats/manifest.ts';
 import { everyId } from '../ids/ids.ts';
+import { NoteWalk } from '../moves/note-walk.ts';
 import { withCounts } from '../moves/reads.ts';
+import { isLive } from '../moves/writes.ts';
 import { hasCode } from '../shared/reads.ts';
 
 export type Content = Uint8Array | AsyncIterable<Uint8Array>;
@@ -36,12 +38,26 @@ export interface Version {
   open(): Promise<Content | undefined>;
 }
 
+/** A note that the listing has missed because it moved. */
+export interface MovedNote {
+  readonly name: KeyName;
+  /** The listed key that the note has left. */
+  readonly listedAs: KeyName | undefined;
+  /** `undefined` if the note cannot be found. `name` is then the key that it has left. */
+  readonly versions: readonly Version[] | undefined;
+}
+
 export interface ExportSource {
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
   buckets(): Promise<readonly string[]>;
   list(bucket: string): AsyncIterable<ListedKey>;
-  /** The live siblings, newest first. `undefined` if they are on offline devices. */
+  /**
+   * The live siblings, newest first. `undefined` if they are on offline devices. Empty if the note was already read
+   * under another key.
+   */
   versions(name: KeyName): Promise<readonly Version[] | undefined>;
+  /** Call this after reading the listed keys. */
+  moved(): AsyncIterable<MovedNote>;
   schema(bucket: string): Promise<TableSchema>;
   /** The permanent ids, which link columns and labels hold. */
   ids(): AsyncIterable<{ readonly id: string; readonly name: KeyName }>;
@@ -68,6 +84,13 @@ export class TeamSource implements ExportSource {
   readonly #isReachable: boolean;
   readonly #signal: AbortSignal;
   readonly #away = new OfflineDevices();
+  readonly #notes: NoteWalk<ReadOutcome>;
+  /** The listed buckets and prefixes. */
+  readonly #folders: KeyName[] = [];
+  /** The listed keys without a value. A note may have left one of them while the listing ran. */
+  readonly #deleted: KeyName[] = [];
+  readonly #unfound: KeyName[] = [];
+  #isTeam = false;
   #isMaybeStale = false;
 
   constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
@@ -76,6 +99,12 @@ export class TeamSource implements ExportSource {
     this.#access = new BulkAccess(this.#batched, true);
     this.#isReachable = isReachable;
     this.#signal = signal;
+    this.#notes = new NoteWalk(team.engine, {
+      read: (name) => this.#read(name),
+      includes: (name) => this.#isListed(name),
+      acceptsStale: isReachable,
+      ...(isReachable && { onMissing: (name: KeyName) => void this.#unfound.push(name) }),
+    });
   }
 
   get gaps(): ExportSource['gaps'] {
@@ -87,6 +116,7 @@ export class TeamSource implements ExportSource {
     const found = expect(await executeWithRetry(this.#team.engine, { kind: 'buckets' }), 'buckets');
     if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
     this.#note(found);
+    this.#isTeam = true;
     // A table may have columns and no records yet.
     const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
     return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
@@ -94,10 +124,11 @@ export class TeamSource implements ExportSource {
 
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
     const listed = new Map<string, ListedKey>();
+    this.#folders.push({ bucket, key: prefix });
     const keys = everyKey(this.#team.engine, {
       bucket,
       prefix,
-      withDeleted: false,
+      withDeleted: true,
       acceptsStale: this.#isReachable,
       requiresAllOwners: false,
       onAway: (page) => {
@@ -105,7 +136,8 @@ export class TeamSource implements ExportSource {
         listed.clear();
         for (const { key, contentType, size, live } of page.entries) {
           const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
-          listed.set(key, { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight });
+          if (live === 0) this.#deleted.push({ bucket, key });
+          else listed.set(key, { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight });
         }
       },
       read: (key) => Promise.resolve(listed.get(key)),
@@ -114,9 +146,33 @@ export class TeamSource implements ExportSource {
   }
 
   async versions(name: KeyName): Promise<readonly Version[] | undefined> {
-    const found = await this.#orOffline(() => this.#read(name));
+    const found = await this.#orOffline(async () => (await this.#notes.read(name, this.#isListed(name))) ?? 'repeated');
+    if (found === 'repeated') return [];
     // A deletion leaves a tombstone, so a listed key without siblings is on other devices.
     if (found === undefined || (found.siblings.length === 0 && this.#isReachable)) return undefined;
+    return this.#versionsIn(name, found);
+  }
+
+  async *moved(): AsyncGenerator<MovedNote, void> {
+    for (const group of groupsOf(this.#deleted.splice(0), () => UNSIZED_BYTES)) {
+      this.#signal.throwIfAborted();
+      const found = await Promise.all(group.map((name) => this.#orOffline(() => this.#notes.read(name, false))));
+      for (const [at, name] of group.entries()) {
+        const read = found[at];
+        if (read?.siblings.some(isLive) === true)
+          yield { name, listedAs: undefined, versions: await this.#versionsIn(name, read) };
+      }
+    }
+    for await (const { name, listedAs, found } of this.#notes.catchUp())
+      if (found.siblings.some(isLive)) yield { name, listedAs, versions: await this.#versionsIn(name, found) };
+    for (const name of this.#unfound.splice(0)) yield { name, listedAs: name, versions: undefined };
+  }
+
+  #isListed({ bucket, key }: KeyName): boolean {
+    return this.#isTeam || this.#folders.some((folder) => folder.bucket === bucket && key.startsWith(folder.key));
+  }
+
+  async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
     this.#note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
     return siblings

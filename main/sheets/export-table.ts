@@ -12,6 +12,7 @@ import { everyKey, readKeys, type Walk } from '../engine/every-key.ts';
 import { executeWithRetry, createYielder } from '../engine/backoff.ts';
 import { BulkAccess } from '../engine/offline-fallback.ts';
 import { encodeValue } from '../formats/values.ts';
+import { NoteWalk } from '../moves/note-walk.ts';
 import { withCounts } from '../moves/reads.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
@@ -77,20 +78,24 @@ export async function exportTable(
     lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
     away.note(page);
   };
-  const readVersions = async (name: KeyName): Promise<ReadOutcome['siblings']> => {
-    const found = isHereEnough
-      ? await reach.read(name)
+  const read = async (name: KeyName): Promise<ReadOutcome> =>
+    isHereEnough
+      ? reach.read(name)
       : expect(await executeWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+  const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
     const counted = found.siblings.length > 1 ? await withCounts(batched, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
-  const readRecord = async (name: KeyName) => newestRecord(await readVersions(name))?.json;
+  const readRecord = async (name: KeyName) => newestRecord(await versionsIn(name, await read(name)))?.json;
   const declared = new ExportColumns(engine, (await readSchema(engine, bucket)).columns, readRecord);
-  const read = (key: string) => readVersions({ bucket, key });
-  const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, requiresAllOwners: false, onAway, read };
-  for await (const { key, found: siblings } of only === undefined
-    ? everyKey(engine, walk)
-    : readSelectedKeys(engine, walk, only)) {
+  for await (const { key, name, found } of everyNote(
+    engine,
+    { bucket, acceptsStale: isHereEnough, onAway },
+    read,
+    only,
+  )) {
+    const siblings = await versionsIn(name, found);
+    if (siblings.length === 0) continue;
     const record = newestRecord(siblings);
     if (record === undefined) {
       leftOut += 1;
@@ -127,18 +132,30 @@ export async function exportTable(
   };
 }
 
-/** Reads those of `keys` that exist, in the order of `keys`. */
-async function* readSelectedKeys<T>(
+/**
+ * Reads the keys of a bucket, or those of `only` that exist, in that order. Notes that have moved since the listing come
+ * last, with the listed `key` and their present `name`.
+ */
+async function* everyNote(
   engine: Engine,
-  walk: Walk<T>,
-  keys: readonly string[],
-): ReturnType<typeof readKeys<T>> {
-  const unlisted = new Set(keys);
-  for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
-  yield* readKeys(
-    [...new Set(keys)].filter((key) => !unlisted.has(key)),
-    walk.read,
-  );
+  listing: Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'>,
+  read: (name: KeyName) => Promise<ReadOutcome>,
+  only: readonly string[] | undefined,
+): AsyncGenerator<{ readonly key: string; readonly name: KeyName; readonly found: ReadOutcome }, void> {
+  const { bucket, acceptsStale } = listing;
+  const includes = (name: KeyName): boolean => only === undefined && name.bucket === bucket;
+  const notes = new NoteWalk(engine, { read, includes, acceptsStale });
+  const readNote = (key: string, isLive = true) => notes.read({ bucket, key }, isLive);
+  const walk = { ...listing, withDeleted: true, requiresAllOwners: false };
+  const unlisted = new Set(only);
+  if (only !== undefined)
+    for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
+  const selected = only && [...new Set(only)].filter((key) => !unlisted.has(key));
+  for await (const { key, found } of selected === undefined
+    ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })
+    : readKeys(selected, readNote))
+    if (found !== undefined) yield { key, name: { bucket, key }, found };
+  for await (const { name, found, listedAs = name } of notes.catchUp()) yield { key: listedAs.key, name, found };
 }
 
 /** Prepends the heading row, and pads each row with the columns that later records added. */

@@ -58,6 +58,8 @@ export class Selection {
     }
     const names = [...weights.keys()].map((key) => ({ bucket, key }));
     yield* this.#read(names, ({ key }) => weights.get(key) ?? UNSIZED_BYTES, false);
+    for await (const { name, listedAs = name } of this.#source.moved())
+      this.#skip(listedAs.key, new ApiError('CHANGED_MEANWHILE', t.phrase('movedMeanwhile')));
     const linked = [...this.#linked.values()].filter((name) => name.bucket !== bucket || !weights.has(name.key));
     yield* this.#read(linked, () => UNSIZED_BYTES, true);
     const { columns, views } = await this.#source.schema(bucket);

@@ -29,6 +29,10 @@ export default {
     notAnArchive: '{ $folder } ist kein Ordner mit archivierten Einträgen.',
     archiveInUse: 'Diese Einträge werden bereits gelesen.',
     archiveEmpty: 'In { $folder } gibt es keine Einträge.',
+    exportLacksMoved: `{ $count ->
+      [one] „{ $key }“ in „{ $bucket }“ wurde während des Exports verschoben und nicht gefunden. Versuchen Sie es noch einmal.
+     *[other] „{ $key }“ in „{ $bucket }“ und weitere Einträge, insgesamt { $count }, wurden während des Exports verschoben und nicht gefunden. Versuchen Sie es noch einmal.
+    }`,
     exportLacksPart: 'Ein Teil der Datei „{ $key }“ liegt auf keinem der erreichbaren Geräte.',
     importedPartDamaged: 'Dieser Teil einer Datei ist beschädigt: Seine Bytes passen nicht zu seiner Prüfsumme.',
     importNeedsUpdate: `{ $count ->

@@ -31,6 +31,10 @@ export const t = translator('memberErrors', {
   notAnArchive: '{ $folder } is no folder of records that were set aside.',
   archiveInUse: 'These records are being read already.',
   archiveEmpty: 'There are no records in { $folder }.',
+  exportLacksMoved: `{ $count ->
+    [one] "{ $key }" in "{ $bucket }" was moved during the export and could not be found. Try again.
+   *[other] "{ $key }" in "{ $bucket }" and other items, { $count } in all, were moved during the export and could not be found. Try again.
+  }`,
   exportLacksPart: 'A part of the file "{ $key }" is on none of the devices that can be reached now.',
   importedPartDamaged: 'This part of a file is damaged: its bytes do not match its hash.',
   importNeedsUpdate: `{ $count ->

@@ -22,6 +22,7 @@ export default {
     nothingToCopy: 'Es gibt nichts zu kopieren.',
     taken: 'Das andere Team hat unter diesem Namen etwas anderes. Nichts wurde überschrieben.',
     mergeFirst: 'Es gibt mehrere Versionen. Führen Sie sie zuerst zusammen.',
+    movedMeanwhile: 'Es wurde während des Kopierens verschoben und nicht kopiert.',
     offline: 'Es liegt auf Geräten, die offline sind.',
     changed: 'Es wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
     notRemoved: 'Es wurde kopiert, bleibt aber auch in diesem Team. { $reason }',

@@ -19,6 +19,7 @@ export const t = translator('teams', {
   nothingToCopy: 'There is nothing to copy.',
   taken: 'The other team has something else under this name. Nothing was overwritten.',
   mergeFirst: 'It has several versions. Merge them first.',
+  movedMeanwhile: 'It was moved during the copy, and was not copied.',
   offline: 'It is on devices that are offline.',
   changed: 'It was changed after it was copied, so it stays in this team too.',
   notRemoved: 'It was copied, but stays in this team too. { $reason }',

@@ -17,7 +17,7 @@ const access = new BulkAccess(engine, false);
 
 async function take(path: string): Promise<unknown> {
   const { text } = await member.call('patch', { ...nameOf(path), fields: [], add: [{ field: 'n', amount: '-1' }] });
-  return JSON.parse(text).n;
+  return JSON.parse(text ?? '').n;
 }
 
 /** Renames the folder and back, makes a backup, and renames the folder again. */

@@ -45,6 +45,7 @@ export async function exported(
           })),
       ),
     schema: (name) => Promise.resolve(new Map(Object.entries(schemas)).get(name) ?? { columns: [], views: [] }),
+    moved: () => Readable.from([]),
     ids: () => Readable.from([]),
     table: (_, keys) => Promise.resolve(Readable.from([Buffer.from(keys.join('\n'))])),
   };

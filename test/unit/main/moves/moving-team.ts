@@ -16,7 +16,9 @@ export function nameOf(path: string): KeyName {
 }
 
 export async function backupOf(engine: Engine, bucket?: string): Promise<string[]> {
-  return (await Array.fromAsync(exportLines(engine, bucket))).map(({ text }) => text);
+  const lines: string[] = [];
+  for await (const { text } of exportLines(engine, bucket)) lines.push(text);
+  return lines;
 }
 
 export async function movingTeam() {
