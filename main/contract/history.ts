@@ -84,7 +84,8 @@ export interface RestoreReport {
   readonly restored: number;
   readonly unchanged: number;
   /**
-   * The first 1,000 keys that were skipped because their history does not reach back far enough. `unknowns` counts all.
+   * The first 1,000 keys that were skipped because their history does not reach back far enough, or because they moved
+   * meanwhile. `unknowns` counts all.
    */
   readonly unknown: readonly string[];
   readonly unknowns: number;
@@ -125,7 +126,7 @@ export interface RestoredKey {
 export interface RestorePart {
   readonly changed: readonly RestoredKey[];
   readonly unchanged: number;
-  /** Keys that were skipped because their history does not reach back far enough. */
+  /** Keys that were skipped because their history does not reach back far enough, or because they moved meanwhile. */
   readonly unknown: readonly string[];
   /** The error that interrupted the call after some keys had changed. Repeat the call to continue. */
   readonly fault?: ApiErrorBody;

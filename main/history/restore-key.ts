@@ -37,9 +37,10 @@ export class KeyRestorer {
 
   /**
    * @param at Wall-clock time in milliseconds.
+   * @param isListedLive The key had a value when it was listed.
    * @throws ApiError if the key cannot be read or written.
    */
-  async restore(name: KeyName, at: number, dryRun: boolean): Promise<KeyRestored> {
+  async restore(name: KeyName, at: number, dryRun: boolean, isListedLive = false): Promise<KeyRestored> {
     const read = await this.#read(name).catch((error: unknown) => {
       if (this.#isHereEnough && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
       throw error;
@@ -47,8 +48,9 @@ export class KeyRestorer {
     if (read === undefined) return { is: 'unknown' };
     const [history, now] = read;
     this.away.note(now);
-    // A restore keeps titles. The note is restored at its new key.
-    if (now.siblings.length > 0 && now.siblings.every(isDeparture)) return { is: 'unchanged' };
+    // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
+    if (now.siblings.length > 0 && now.siblings.every(isDeparture))
+      return { is: isListedLive ? 'unknown' : 'unchanged' };
     const settings = this.#engine.bucketSettings(name.bucket);
     if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
     const then = this.#stateAt(at, now.siblings, history, settings);

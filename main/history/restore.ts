@@ -45,7 +45,8 @@ export async function restoreBucket(
     return writtenAt > at;
   };
   const restorer = new KeyRestorer(inBatches(engine), false);
-  const read = (key: string): Promise<KeyRestored> => restorer.restore({ bucket, key }, at, dryRun);
+  const read = (key: string, isLive: boolean): Promise<KeyRestored> =>
+    restorer.restore({ bucket, key }, at, dryRun, isLive);
   for await (const { key, found } of everyKey(engine, {
     bucket,
     prefix,
@@ -56,6 +57,7 @@ export async function restoreBucket(
     only: isLater,
     read,
     readsHistory: true,
+    listsFirst: true,
   })) {
     if (found.is === 'unknown') unknown.push(key);
     else counts[found.is === 'changed' ? 'restored' : 'unchanged'] += 1;
@@ -88,10 +90,10 @@ export async function restorePart(
   { bucket, at, dryRun, after, only }: RestorePartOptions,
 ): Promise<RestorePart> {
   const restorer = new KeyRestorer(inBatches(engine), true);
-  const restoreAll = async (keys: readonly string[]): Promise<RestorePart> => {
+  const restoreAll = async (keys: readonly string[], live?: ReadonlySet<string>): Promise<RestorePart> => {
     const { done, failure } = await inGroups(keys, async (key) => ({
       key,
-      found: await restorer.restore({ bucket, key }, at, dryRun),
+      found: await restorer.restore({ bucket, key }, at, dryRun, live?.has(key)),
     }));
     const part = partOf(done);
     if (failure === undefined) return part;
@@ -112,7 +114,8 @@ export async function restorePart(
   const { entries, next } = listed;
   restorer.away.note(listed);
   const later = entries.filter(({ writtenAt }) => writtenAt > at).map(({ key }) => key);
-  const { unchanged, ...part } = await restoreAll(later);
+  const live = new Set(entries.filter((entry) => entry.live > 0).map(({ key }) => key));
+  const { unchanged, ...part } = await restoreAll(later, live);
   const isOver = next === undefined || part.fault !== undefined;
   return {
     ...part,

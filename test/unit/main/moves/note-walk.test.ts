@@ -10,6 +10,7 @@ import { cipherOf } from '../../../../main/backup/daily/set-cipher.ts';
 import { writeBackup } from '../../../../main/backup/daily/write-backup.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { plainExport } from '../../../../main/exports/index.ts';
+import { restoreBucket, restorePart } from '../../../../main/history/restore.ts';
 import { moveKey } from '../../../../main/moves/move-key.ts';
 import { movePortsOf } from '../../../../main/moves/reads.ts';
 import { exportTable } from '../../../../main/sheets/index.ts';
@@ -201,3 +202,12 @@ test('MV-43 a copy to another team reports the keys that moved while it read the
     ['m/3'],
   );
 });
+
+for (const restore of [restoreBucket, restorePart])
+  test(`MV-43 ${restore.name} names a note that moved before it was restored`, async () => {
+    const at = Date.now() - 1;
+    const bucket = await filledBucket();
+    const isKeyCommand: Moment = (command) => 'key' in command;
+    const engine = interrupted(isKeyCommand, () => team.move(`${bucket}/m/1`, `${bucket}/a`));
+    assert.deepEqual((await restore(engine, { bucket, prefix: '', at, dryRun: true })).unknown, ['m/1']);
+  });
