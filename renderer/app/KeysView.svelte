@@ -68,7 +68,10 @@
       {#snippet icon()}<FileText />{/snippet}
     </EmptyState>
   {:else}
-    <EmptyState title={t('firstNote')} text={t('firstNoteHint')}>
+    <EmptyState
+      title={t(app.isAlone ? 'firstNoteAlone' : 'firstNote')}
+      text={t(app.isAlone ? 'firstNoteHintAlone' : 'firstNoteHint')}
+    >
       {#snippet icon()}<FilePlus />{/snippet}
       {#snippet action()}
         <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>

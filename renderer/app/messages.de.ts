@@ -54,6 +54,9 @@ export default {
     firstNote: 'Schreiben Sie die erste Notiz Ihres Teams',
     firstNoteHint:
       'Sie speichert sich selbst und ist kurz darauf auf den Geräten Ihres Teams. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
+    firstNoteAlone: 'Schreiben Sie Ihre erste Notiz',
+    firstNoteHintAlone:
+      'Ihre Notizen hier sind privat: Sie bleiben auf diesem Gerät, solange Sie niemanden einladen. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
     writeNote: 'Notiz schreiben',
     importFirstFile: 'Importieren…',
     nothingToRead: 'Noch nichts zu lesen',

@@ -48,6 +48,9 @@ export const t = translator('app', {
   firstNote: "Write your team's first note",
   firstNoteHint:
     "It saves itself, and is on your teammates' devices a moment later. To move in from another app, drop its export or a folder here.",
+  firstNoteAlone: 'Write your first note',
+  firstNoteHintAlone:
+    'Your notes here are private: they stay on this device unless you invite somebody. To move in from another app, drop its export or a folder here.',
   writeNote: 'Write a note',
   importFirstFile: 'Import…',
   nothingToRead: 'Nothing to read yet',

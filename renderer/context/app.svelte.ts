@@ -121,6 +121,8 @@ export class App {
   readonly isReader = $derived(this.access === 'reader');
   /** Whether this window may change the team's devices and settings. */
   readonly isAdmin = $derived(this.access === 'admin');
+  /** Whether this is the team's only device, as in "Only me". */
+  readonly isAlone = $derived(this.status?.counts.members === 1);
   /** The message to show while the connection is lost. */
   readonly connectionLostText = $derived(connectionLostText(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);

@@ -279,7 +279,7 @@ test('WN-13 a listing that fails keeps its loaded rows and can resume', TIMEOUT,
 });
 
 const EMPTY: readonly (readonly [string, string])[] = [
-  ['#/keys', "Write your team's first note"],
+  ['#/keys', 'Write your first note'],
   ['#/keys/nothing', 'Nothing here yet'],
   ['#/trash/nothing', 'The trash is empty'],
   ['#/conflicts', 'Nothing to merge'],

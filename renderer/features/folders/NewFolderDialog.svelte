@@ -40,7 +40,7 @@
       label={t('newFolderName')}
       bind:value={name}
       error={trouble ?? (tried ? fault : null)}
-      hint={t('newFolderHint')}
+      hint={t(app.isAlone ? 'newFolderHintAlone' : 'newFolderHint')}
       oninput={() => (trouble = null)}
       data-testid="new-folder-name"
     />

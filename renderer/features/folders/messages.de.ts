@@ -40,6 +40,7 @@ export default {
     partial:
       'Es können Notizen fehlen: Sie liegen auf Geräten, die gerade nicht erreichbar sind, und erscheinen später von selbst.',
     emptyTitle: 'Noch nichts da',
+    emptyTextAlone: 'Was Sie hier schreiben, ist privat, solange Sie niemanden einladen.',
     emptyText: 'Was Sie hier schreiben, ist gleich darauf auf den Geräten Ihres Teams.',
     notFound: 'Nichts gefunden',
     notFoundText: '„{ $query }“ steht in keinem Titel dieses Ordners und in keinem seiner Texte auf diesem Gerät.',
@@ -102,6 +103,7 @@ export default {
     folderSettings: 'Wie er gespeichert wird',
     newFolder: 'Neuer Ordner',
     newFolderName: 'Name',
+    newFolderHintAlone: 'Nur Sie sehen ihn, solange Sie niemanden einladen',
     newFolderHint: 'Alle im Team sehen ihn',
     newFolderSubmit: 'Ordner anlegen',
     removeFolder: 'Diesen Ordner entfernen',

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Asks for the name of a new view, or for the open view's new name. */
   import { untrack } from 'svelte';
+  import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -12,6 +13,7 @@
   }
   let { views }: Props = $props();
 
+  const app = getApp();
   const NAME_MAX = 80;
   const uid = $props.id();
   const renamed = untrack(() => (views.naming === 'rename' ? views.open : undefined));
@@ -35,7 +37,7 @@
 <Dialog
   open
   title={t(renamed === undefined ? 'newViewTitle' : 'renameViewTitle')}
-  description={t('sharedHint')}
+  description={t(app.isAlone ? 'savedHintAlone' : 'sharedHint')}
   onClose={() => (views.naming = null)}
   testid="view-name-dialog"
 >

@@ -47,6 +47,7 @@ export default {
     deleteView: 'Ansicht löschen',
     newViewTitle: 'Neue Ansicht',
     renameViewTitle: 'Ansicht umbenennen',
+    savedHintAlone: 'Die Ansicht wird ein Reiter dieser Tabelle.',
     sharedHint: 'Alle im Team sehen diese Ansicht.',
     name: 'Name',
     nameMissing: 'Eine Ansicht braucht einen Namen.',

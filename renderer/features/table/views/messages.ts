@@ -45,6 +45,7 @@ export const t = translator('tableViews', {
   deleteView: 'Delete the view',
   newViewTitle: 'New view',
   renameViewTitle: 'Rename the view',
+  savedHintAlone: 'The view becomes a tab of this table.',
   sharedHint: 'Everybody in the team sees this view.',
   name: 'Name',
   nameMissing: 'A view needs a name.',
