@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/clipboard-cells.ts';
+  import { TypeAhead } from './cells/type-ahead.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -17,11 +18,14 @@
     beyond: (block: readonly (readonly string[])[]) => number;
     /** Returns the focus to the grid. */
     onLeave: () => void;
+    /** Resolves to whether the active cell can take input. It cannot if the record was refused. */
+    cellReady: () => Promise<boolean>;
     field: HTMLInputElement | undefined;
   }
-  let { title, onAdd, meant, beyond, onLeave, field = $bindable() }: Props = $props();
+  let { title, onAdd, meant, beyond, onLeave, cellReady, field = $bindable() }: Props = $props();
 
   const row = new NewRowState({ add: (block) => onAdd(block), beyond: (block) => beyond(block) });
+  const typeAhead = new TypeAhead();
 
   /** Each pasted spreadsheet row becomes a record. */
   function onpaste(event: ClipboardEvent): void {
@@ -40,7 +44,10 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.isComposing) return;
     const isNamed = row.name.trim() !== '';
-    if (event.key === 'Enter' || (event.key === 'Tab' && !event.shiftKey && isNamed)) {
+    if (event.key === 'Tab' && !event.shiftKey && isNamed) {
+      // The keys that follow belong to the new record's cells.
+      typeAhead.holdUntil(row.create().then(cellReady));
+    } else if (event.key === 'Enter') {
       if (isNamed) void row.create();
     } else if (event.key === 'Escape' || event.key === 'ArrowUp') {
       if (event.key === 'Escape') row.cancel();

@@ -66,6 +66,18 @@
     return fault;
   }
 
+  const READY_FRAMES_MAX = 60;
+
+  /** The virtualizer hides a new row until it has measured it, and a hidden editor cannot take the focus. */
+  async function cellReady(): Promise<boolean> {
+    for (let frame = 0; frame < READY_FRAMES_MAX && document.activeElement === scroller; frame += 1) {
+      await new Promise(requestAnimationFrame);
+      const cell = activeCell();
+      if (cell !== null && getComputedStyle(cell).visibility === 'visible') return true;
+    }
+    return false;
+  }
+
   const menu = $derived.by((): readonly MenuItem[] => {
     if (mark.row === undefined) return [];
     const { count } = records;
@@ -100,8 +112,17 @@
       return newName?.focus();
     }
     const pageRows = Math.max(1, Math.floor((scroller?.clientHeight ?? 0) / ROW_PX) - 2);
-    if (mark.move(event, pageRows) || (app.isReader ? openOnEnter(event) : handleCellKey(event)))
+    if (tabsAlong(event) || mark.move(event, pageRows) || (app.isReader ? openOnEnter(event) : handleCellKey(event)))
       event.preventDefault();
+  }
+
+  /** Tab passes over a cell without editing it. At the end of a row, and from a selection, it leaves the grid. */
+  function tabsAlong({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+    const step = shiftKey ? -1 : 1;
+    if (key !== 'Tab' || ctrlKey || metaKey || mark.index < 0 || mark.isRange) return false;
+    if (table.columns[mark.column + step] === undefined) return false;
+    mark.step(0, step);
+    return true;
   }
 
   function activeCell(): HTMLElement | null {
@@ -192,10 +213,12 @@
   /** Moves on from an edited cell in the direction of the key. Without an event, the focus has already left. */
   function leaveCell(event?: KeyboardEvent): void {
     if (event === undefined) return;
-    if (event.key === 'Enter' && !event.shiftKey && !mark.isRange && mark.index === table.shown.length - 1)
-      return newName?.focus();
+    const endsRow = event.key === 'Tab' && mark.column === table.columns.length - 1;
+    const goesDown = (event.key === 'Enter' || endsRow) && !event.shiftKey && !mark.isRange;
+    if (goesDown && mark.index === table.shown.length - 1) return newName?.focus();
     scroller?.focus();
-    if (event.key === 'Tab' || event.key === 'Enter')
+    if (goesDown && endsRow) mark.set(mark.index + 1, 1);
+    else if (event.key === 'Tab' || event.key === 'Enter')
       mark.next({ isBack: event.shiftKey, isAlong: event.key === 'Tab' });
     else if (event.key !== 'Escape') mark.step(event.key === 'ArrowUp' ? -1 : 1, 0);
   }
@@ -349,7 +372,7 @@
                 {editing}
                 onLeave={leaveCell}
                 onFill={() => records.fill()}
-                onPicked={() => scroller?.focus()}
+                onPicked={(event) => (event === undefined ? scroller?.focus() : leaveCell(event))}
               />
             {/if}
           {/snippet}
@@ -360,6 +383,7 @@
             meant={(block, data) => asRecords(block, pasteConverter(data, block), table)}
             beyond={(block) => cellsBeyond(table, block)}
             onLeave={() => scroller?.focus()}
+            {cellReady}
             bind:field={newName}
           />{/if}
         {#if isGrouped}<SumRow

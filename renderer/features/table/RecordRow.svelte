@@ -36,8 +36,8 @@
     onLeave: (event?: KeyboardEvent) => void;
     /** Writes the editor's input to all selected cells. */
     onFill: () => void;
-    /** Returns the focus to the grid. */
-    onPicked: () => void;
+    /** Called when a picker closes, with the key that closed it. */
+    onPicked: (event?: KeyboardEvent) => void;
   }
   let {
     table,

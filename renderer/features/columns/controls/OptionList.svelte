@@ -1,35 +1,32 @@
 <script lang="ts">
   /** A text input that filters a list. The focus stays in the input, and the arrow keys move through the options. */
   import { Check } from '@lucide/svelte';
-  import { tick, untrack, type Snippet } from 'svelte';
-  import type { Option } from './options.ts';
+  import { untrack, type Snippet } from 'svelte';
+  import type { Commit, Option } from './options.ts';
 
   interface Props {
     label: string;
     text: string;
     options: readonly Option[];
-    /** Resolves when `options` matches `text`. */
-    ready?: Promise<unknown>;
     isMultiple?: boolean;
     /** Shown below the options. */
     hint: string | undefined;
     isChosen: (value: string) => boolean;
     option: Snippet<[Option]>;
     onChoose: (option: Option) => void;
-    /** Called for Enter while no option is highlighted. */
-    onDone: () => void;
+    /** Called for Enter, and for Tab after the user has typed or moved to an option. */
+    onCommit: (commit: Commit) => void;
   }
   let {
     label,
     text = $bindable(),
     options,
-    ready,
     isMultiple = false,
     hint,
     isChosen,
     option,
     onChoose,
-    onDone,
+    onCommit,
   }: Props = $props();
 
   const PAGE = 8;
@@ -47,21 +44,18 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const step = STEPS[event.key];
-    // Tab ends the input of a table's cell, so it must not drop what the user has typed.
-    const isTypedTab = event.key === 'Tab' && text.trim() !== '';
-    if (event.isComposing || (step === undefined && event.key !== 'Enter' && !isTypedTab)) return;
-    event.preventDefault();
-    if (isTypedTab) event.stopPropagation();
-    if (step !== undefined) moved = options[Math.max(0, Math.min(options.length - 1, active + step))]?.value;
-    else if (isMultiple && (event.ctrlKey || event.metaKey)) onDone();
-    else void enter();
-  }
-
-  async function enter(): Promise<void> {
-    if (ready !== undefined) await ready.then(tick);
-    const chosen = options[active];
-    if (chosen !== undefined) choose(chosen);
-    else if (text.trim() === '') onDone();
+    if (event.isComposing) return;
+    const isMoved = moved !== undefined;
+    if (step !== undefined) {
+      event.preventDefault();
+      moved = options[Math.max(0, Math.min(options.length - 1, active + step))]?.value;
+    } else if (event.key === 'Enter' || (event.key === 'Tab' && (isMoved || text.trim() !== ''))) {
+      const [option, isTyped] = [options[active], !isMoved && text.trim() !== ''];
+      if (event.key === 'Enter') event.preventDefault();
+      if (text !== '') moved = undefined;
+      event.stopPropagation();
+      onCommit({ event, option, isTyped });
+    }
   }
 
   function choose(chosen: Option): void {

@@ -6,7 +6,7 @@
   import { oneAtATime } from '../../../ui/one-at-a-time.ts';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
-  import { RECORDS_MAX, recordsAmong, type Option } from './options.ts';
+  import { RECORDS_MAX, recordsAmong, type Commit, type Option } from './options.ts';
 
   interface Props {
     folder: string;
@@ -14,14 +14,13 @@
     /** The key of the record that is linked now. */
     linked: string | undefined;
     onChoose: (key: string) => void;
-    onDone: () => void;
+    onCommit: (commit: Commit) => void;
   }
-  let { folder, text = $bindable(), linked, onChoose, onDone }: Props = $props();
+  let { folder, text = $bindable(), linked, onChoose, onCommit }: Props = $props();
 
   const { client } = getApp();
   let options = $state.raw<readonly Option[]>([]);
   let hint = $state<string | undefined>(t('searching'));
-  let ready = $state.raw(Promise.resolve());
 
   const search = oneAtATime(async () => {
     try {
@@ -34,7 +33,7 @@
 
   $effect(() => {
     void [folder, text];
-    ready = search();
+    void search();
   });
 </script>
 
@@ -42,11 +41,10 @@
   label={t('findRecord', { folder: visible(folder) })}
   bind:text
   {options}
-  {ready}
   {hint}
   isChosen={(key) => key === linked}
   onChoose={({ value }) => onChoose(value)}
-  {onDone}
+  {onCommit}
 >
   {#snippet option({ value })}{visible(value)}{/snippet}
 </OptionList>

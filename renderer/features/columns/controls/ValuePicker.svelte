@@ -1,7 +1,9 @@
 <script lang="ts">
   /**
    * The editor of a choice, several choices, a person, a link or a file, in a popover below `anchor`. It calls `onPick`
-   * at most once, and then always `onClose`. The caller restores the focus.
+   * or `onPickLater` at most once, and then always `onClose`. The caller restores the focus.
+   *
+   * A key that ends the input closes the picker before the next key arrives, so no typing is lost or misplaced.
    */
   import { Popover } from 'bits-ui';
   import { onDestroy, untrack } from 'svelte';
@@ -19,7 +21,15 @@
   import FileChooser from './FileChooser.svelte';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
-  import { entriesOf, optionsAmong, peopleAmong, withTicks, type Option } from './options.ts';
+  import {
+    entriesOf,
+    optionsAmong,
+    peopleAmong,
+    recordsAmong,
+    withTicks,
+    type Commit,
+    type Option,
+  } from './options.ts';
   import RecordOptions from './RecordOptions.svelte';
 
   interface Props {
@@ -34,11 +44,30 @@
     links: LinkedRecords;
     /** Receives the JSON to store, or `undefined` to clear the value. */
     onPick: (written: string | undefined) => void;
-    onClose: () => void;
+    /** Receives a link whose record is still being looked up. It resolves to `undefined` if nothing changes. */
+    onPickLater: (written: Promise<string | undefined>) => void;
+    /** Receives the Tab or Enter that closed the picker. The default action of Tab is not prevented. */
+    onClose: (event?: KeyboardEvent) => void;
+    /** In a table, Tab always leaves the picker, and so does Enter after a typed choice. */
+    isCell?: boolean;
     /** For the `aria-controls` of the element that opened the picker. */
     id?: string;
   }
-  let { spec, bucket, key, value, anchor, typed = '', schema, links, onPick, onClose, id }: Props = $props();
+  let {
+    spec,
+    bucket,
+    key,
+    value,
+    anchor,
+    typed = '',
+    schema,
+    links,
+    onPick,
+    onPickLater,
+    onClose,
+    isCell = false,
+    id,
+  }: Props = $props();
 
   const app = getApp();
   let text = $state(untrack(() => typed));
@@ -60,39 +89,69 @@
   });
 
   /** @returns false if the picker has already ended. */
-  function end(picked?: { readonly written: string | undefined }): boolean {
+  function end(picked?: { readonly written: string | undefined }, event?: KeyboardEvent): boolean {
     if (isEnded) return false;
     isEnded = true;
     const close = onClose;
     if (picked !== undefined) onPick(picked.written);
-    close();
+    close(event);
     return true;
   }
 
   /** Every way out keeps the ticks, as in any list of checkboxes. */
-  function finish(): void {
+  function finish(event?: KeyboardEvent): void {
     const isChanged = JSON.stringify(chosen) !== JSON.stringify(entriesOf(value));
-    end(isChanged ? { written: chosen.length === 0 ? undefined : JSON.stringify(chosen) } : undefined);
+    end(isChanged ? { written: chosen.length === 0 ? undefined : JSON.stringify(chosen) } : undefined, event);
   }
 
-  function choose({ value: choice, isNew }: Option): void {
+  function choose({ value: choice, isNew }: Option, event?: KeyboardEvent): void {
     if (isNew && spec.kind !== 'person')
       schema.change([{ column: spec.field, set: { choices: [...(column.choices ?? []), choice] } }]).catch(report);
-    if (!isMultiple) return void end(choice === value ? undefined : { written: JSON.stringify(choice) });
+    if (!isMultiple) return void end(choice === value ? undefined : { written: JSON.stringify(choice) }, event);
     ticks.set(choice, !chosen.includes(choice));
     text = '';
   }
 
-  function link(folder: string, record: string): void {
-    links.idOf(folder, record).then((id) => end(id === value ? undefined : { written: JSON.stringify(id) }), report);
+  function commitChoice({ event, option, isTyped }: Commit): void {
+    if (option === undefined || (isMultiple && (event.ctrlKey || event.metaKey))) return finish(event);
+    const staysOpen = event.key === 'Enter' && !(isCell && isTyped);
+    if (!isMultiple || staysOpen) return choose(option, event);
+    // Tab after Enter leaves the tick as Enter set it, and typing a choice that the cell has does not remove it.
+    if (!chosen.includes(option.value) && (isTyped || !ticks.has(option.value))) choose(option);
+    finish(event);
+  }
+
+  /** The listed records may be those of an earlier text, so a typed text is searched again. */
+  function commitLink(folder: string, { event, option, isTyped }: Commit): void {
+    if (isTyped) link(folder, firstRecord(folder, text), event);
+    else if (option === undefined) finish(event);
+    else link(folder, Promise.resolve(option.value), event);
+  }
+
+  async function firstRecord(folder: string, title: string): Promise<string> {
+    const [first] = await recordsAmong(app.client, folder, title);
+    if (first === undefined) throw new Error(t('noMatch', { text: visible(title.trim()) }));
+    return first.value;
+  }
+
+  function link(folder: string, finding: Promise<string>, event?: KeyboardEvent): void {
+    // Props must not be read after the picker has closed.
+    const [records, before] = [links, value];
+    onPickLater(
+      finding
+        .then((record) => records.idOf(folder, record))
+        .then(
+          (id) => (id === before ? undefined : JSON.stringify(id)),
+          (error: unknown) => void report(error),
+        ),
+    );
+    end(undefined, event);
   }
 
   /** The popover is at the end of the page, so the browser's next tab stop would be far from the anchor. */
   function leaveByTab(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     const stops = [...event.currentTarget.querySelectorAll('input:not([hidden]), button')];
-    if (event.key !== 'Tab' || event.target !== stops.at(event.shiftKey ? 0 : -1)) return;
-    event.preventDefault();
-    finish();
+    if (event.key === 'Tab' && (isCell || event.target === stops.at(event.shiftKey ? 0 : -1))) finish(event);
   }
 
   function report(error: unknown): void {
@@ -130,8 +189,8 @@
             {folder}
             bind:text
             linked={linked?.bucket === folder ? linked.key : undefined}
-            onChoose={(record) => link(folder, record)}
-            onDone={finish}
+            onChoose={(record) => link(folder, Promise.resolve(record))}
+            onCommit={(commit) => commitLink(folder, commit)}
           />
         {/if}
       {:else}
@@ -143,7 +202,7 @@
           hint={options.length > 0 ? undefined : t(spec.kind === 'person' ? 'noPeople' : 'noChoices')}
           isChosen={(option) => chosen.includes(option)}
           onChoose={choose}
-          onDone={finish}
+          onCommit={commitChoice}
         >
           {#snippet option(one)}
             {#if one.isNew}
@@ -162,7 +221,7 @@
               {t('clear')}
             </Button>
           {/if}
-          {#if isMultiple}<Button data-testid="picker-done" onclick={finish}>{t('done')}</Button>{/if}
+          {#if isMultiple}<Button data-testid="picker-done" onclick={() => finish()}>{t('done')}</Button>{/if}
         </footer>
       {/if}
     </Popover.Content>

@@ -14,6 +14,7 @@ export default {
     noChoices: 'Tippen fügt die erste Option hinzu.',
     noPeople: 'Im Team hat noch niemand einen Namen angegeben. Ein Name lässt sich eintippen.',
     noRecords: 'Kein Eintrag gefunden.',
+    noMatch: 'Kein Eintrag passt zu „{ $text }“. Die Verknüpfung bleibt unverändert.',
     noFolder: 'Diese Spalte hat keinen verknüpften Ordner. Er lässt sich im Spaltenkopf wählen.',
     moreRecords: 'Ein Teil des Titels findet weitere.',
     searching: 'Suche läuft …',

@@ -12,6 +12,7 @@ export const t = translator('columnControls', {
   noChoices: 'Type to add the first choice.',
   noPeople: 'Nobody in the team has given a name yet. Type one.',
   noRecords: 'No record found.',
+  noMatch: 'No record matches “{ $text }”, so the link is unchanged.',
   noFolder: 'This column has no linked folder. Choose one in its heading.',
   moreRecords: 'Type a part of the title to find others.',
   searching: 'Searching…',

@@ -11,6 +11,15 @@ export interface Option {
   readonly isNew?: true;
 }
 
+/** A key that ends the input of a picker. */
+export interface Commit {
+  readonly event: KeyboardEvent;
+  /** The highlighted option. */
+  readonly option: Option | undefined;
+  /** The user typed a text, and did not move to an option afterwards. */
+  readonly isTyped: boolean;
+}
+
 export const RECORDS_MAX = 30;
 
 /**

@@ -12,7 +12,8 @@
     editing: CellEditing;
     spec: ColumnSpec;
     row: TableRow;
-    onClose: () => void;
+    /** Receives the Tab or Enter that closed the picker. */
+    onClose: (event?: KeyboardEvent) => void;
   }
   let props: Props = $props();
 
@@ -22,10 +23,11 @@
   let anchor = $state<HTMLElement>();
   let isOpen = true;
 
-  function close(): void {
+  function close(event?: KeyboardEvent): void {
+    event?.preventDefault();
     isOpen = false;
     editing.cancel();
-    onClose();
+    onClose(event);
   }
 
   // The row or the column can disappear under an open picker.
@@ -46,6 +48,8 @@
     schema={table.schema}
     links={table.links}
     onPick={(written) => editing.pick(written)}
+    onPickLater={(written) => void editing.pickLater(written)}
     onClose={close}
+    isCell
   />
 {/if}

@@ -57,6 +57,8 @@ export class CellEditing {
   #recordUndo: Promise<void> | null = null;
   /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
   #pending = $state.raw<readonly (CellStep | CountStep)[]>([]);
+  /** The number of closed pickers whose value is not known yet. */
+  #latePicks = $state(0);
 
   /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
@@ -70,7 +72,9 @@ export class CellEditing {
   /** The number of cells that could not be saved. */
   readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
   readonly isSettled = $derived(
-    this.typed === null && this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
+    this.typed === null &&
+      this.#latePicks === 0 &&
+      this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
   /** The bulk change that is being written. */
   readonly runningBulkStep = $derived(
@@ -158,6 +162,16 @@ export class CellEditing {
     if (cell === undefined || typeof cell.kind !== 'object') return;
     this.cancel();
     this.#change({ seen: cell.seen, column: cell.column, written: written ?? typeOf(cell.kind).blank });
+  }
+
+  /** Closes the picker at once, and saves its value when that is known. `undefined` leaves the cell unchanged. */
+  async pickLater(finding: Promise<string | undefined>): Promise<void> {
+    const cell = this.#cell;
+    if (cell === undefined) return;
+    this.cancel();
+    this.#latePicks += 1;
+    const written = await finding.finally(() => (this.#latePicks -= 1));
+    if (written !== undefined) this.#change({ seen: cell.seen, column: cell.column, written });
   }
 
   /**

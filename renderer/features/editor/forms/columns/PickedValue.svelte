@@ -161,6 +161,7 @@
     {schema}
     {links}
     onPick={write}
+    onPickLater={(finding) => void finding.then((written) => written !== undefined && write(written))}
     onClose={close}
   />
 {/if}
