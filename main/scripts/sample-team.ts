@@ -13,6 +13,11 @@ const NOTE_KEY = 'notes/shopping.md';
 const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
 const STOCK_KEY = 'inventory/desk-lamp';
 const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
+const STOCK_COLUMNS = [
+  { field: 'item', label: 'Item', kind: 'text' },
+  { field: 'count', label: 'Count', kind: 'count' },
+  { field: 'shelf', label: 'Shelf', kind: 'text' },
+];
 
 export class SampleTeam {
   readonly members: readonly [SampleMember, SampleMember, SampleMember];
@@ -85,6 +90,7 @@ export class SampleTeam {
     }
     await write(first, NOTE_KEY, NOTE, 'text/markdown');
     await write(first, STOCK_KEY, JSON.stringify(STOCK), 'application/json');
+    await first.json('PUT', '/v1/buckets/inventory/columns', { columns: STOCK_COLUMNS });
   }
 
   /** Two members change the same keys, each while the other two are stopped. */

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../cluster/member-harness.ts';
 import { soon, until } from '../cluster/member-harness.ts';
-import { writeToAll } from '../cluster/team-steps.ts';
+import { answered, writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { siblingsOf, writeApart, type Apart } from './apart.ts';
 import { assertUsable, close, goTo, type OpenWindow } from './browser.ts';
@@ -25,6 +25,14 @@ async function openMerge(apart: Apart): Promise<OpenWindow> {
   return opened;
 }
 
+/** Declares the field `count` as a count, so that a merge offers its sum. */
+async function declareCount(bucket: string): Promise<void> {
+  const body = JSON.stringify({ columns: [{ field: 'count', label: 'count', kind: 'count' }] });
+  await answered(() =>
+    first().ask('PUT', `/v1/buckets/${bucket}/columns`, { headers: { 'content-type': JSON_TYPE }, body }),
+  );
+}
+
 async function goToMerge(page: Page, { bucket, key }: Pick<Apart, 'bucket' | 'key'>): Promise<void> {
   await goTo(page, `#/conflicts/${bucket}/${encodeURIComponent(key)}`);
   await page.getByTestId('merge-save').waitFor();
@@ -43,6 +51,7 @@ async function only(bucket: string, key: string): Promise<Record<string, unknown
 
 test('two versions can be merged and the merge undone by keyboard', TIMEOUT, async () => {
   const name = { bucket: 'two', key: 'lamp' };
+  await declareCount(name.bucket);
   await writeApart(stage.members, {
     ...name,
     contentType: JSON_TYPE,
@@ -150,6 +159,7 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   const versions = Array.from({ length: 25 }, (_, index) =>
     JSON.stringify({ count: 101 + index, shelf: index % 3 === 0 ? 'B' : 'A', by: `row ${index}` }),
   );
+  await declareCount('many');
   const opened = await openMerge({
     bucket: 'many',
     key: 'stock',

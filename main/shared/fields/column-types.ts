@@ -1,5 +1,6 @@
 /** The kinds that a column can declare, and the behaviour of a declared column's values. */
 import type { ColumnSpec } from '../../contract/tables.ts';
+import type { DeclaredField } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
 import type { Declared, Notation, ValueType } from './kind.ts';
 import { kindOf } from './kinds.ts';
@@ -60,6 +61,16 @@ export function typeOf(spec: ColumnSpec): ColumnType {
     types.set(spec, type);
   }
   return type;
+}
+
+/** The columns by field, for a merge. The values of a kind that this release does not know are never combined. */
+export function declaredFields(specs: readonly ColumnSpec[]): ReadonlyMap<string, DeclaredField> {
+  return new Map(
+    specs.map((spec) => {
+      const combination = DECLARED_KINDS.find(({ name }) => name === spec.kind)?.combination ?? 'none';
+      return [spec.field, { spec, combination }];
+    }),
+  );
 }
 
 export function isEmptyValue(value: unknown): boolean {

@@ -6,6 +6,7 @@
  */
 import type { ColumnSpec, DeclaredKind } from '../../contract/tables.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
+import type { Combination } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
 import type { DayOrder } from './spellings.ts';
 
@@ -35,6 +36,9 @@ export interface Kind<Name extends string = string> {
   readonly format: (text: string) => string;
   /** The value as a cell editor starts with it. Default: `text`. */
   readonly toInput?: (text: string) => string;
+
+  /** What a merge offers for this value in an undeclared field. Default: `none`. */
+  readonly combination?: (value: unknown) => Combination;
 
   /** Orders the kinds within a mixed column, lowest first. Each kind has its own rank. */
   readonly sortRank: number;
@@ -91,6 +95,8 @@ export interface CellNotation {
 export interface Declared<Value = unknown> {
   readonly name: DeclaredKind;
   readonly label: () => string;
+  /** What a merge offers for values that were changed concurrently. */
+  readonly combination: Combination;
   /** Binds the kind to a column's settings. */
   type(spec: ColumnSpec): ValueType<Value>;
 }

@@ -28,3 +28,13 @@ export function columnKindNamed(name: string): ColumnKind<ColumnKindName> {
 export function kindOf(value: unknown): Kind<FieldKind> {
   return KINDS.findLast((kind) => kind.recognizes(value)) ?? jsonKind;
 }
+
+/** The text that a table shows for a parsed value of an undeclared field. */
+export function formatValue(value: unknown): string {
+  return kindOf(value).format(plainText(value));
+}
+
+/** The content of a string, or the JSON of any other value. */
+export function plainText(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
+}

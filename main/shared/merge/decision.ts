@@ -9,7 +9,8 @@
  *
  * Source: the three-way rule of diff3 (Khanna, Kunal, Pierce 2007), extended to n sides.
  */
-import { canonical, isArray, type Json } from './json-value.ts';
+import type { ColumnSpec } from '../../contract/tables.ts';
+import { canonical, type Json } from './json-value.ts';
 
 export type Cell =
   /** `text` is the JSON as the user typed it, such as `15.00`. */
@@ -36,6 +37,17 @@ export type Verdict =
 
 export type DecisionKind = 'field' | 'order' | 'existence' | 'text' | 'whole' | 'type';
 
+/**
+ * How concurrent values of a field can become one value: `join` concatenates texts, `union` unites lists, and `sum` adds
+ * every change to the base.
+ */
+export type Combination = 'none' | 'join' | 'union' | 'sum';
+
+export interface DeclaredField {
+  readonly spec: ColumnSpec;
+  readonly combination: Combination;
+}
+
 export interface Decision {
   /** Derived from the path or line range, so it is stable across reads. */
   readonly id: string;
@@ -46,7 +58,9 @@ export interface Decision {
   /** One cell per column. */
   readonly cells: readonly Cell[];
   readonly verdict: Verdict;
-  /** The base plus every version's difference from it. It is offered, but never chosen automatically. */
+  /** Present if the decision is about the whole value of a declared column. */
+  readonly declared?: DeclaredField;
+  /** A count's base plus every version's difference from it. It is offered, but never chosen automatically. */
   readonly sum?: number;
 }
 
@@ -112,26 +126,6 @@ export function sumOf(base: Cell | undefined, cells: readonly Cell[]): number | 
   const rounded = Number(sum.toFixed(places));
   const isLess = rounded < 0 && [from, ...values].every((value) => value >= 0);
   return Number.isFinite(rounded) && !isLess ? rounded : undefined;
-}
-
-/** The result of "keep both": texts concatenated, or the union of arrays. `undefined` if the choice does not apply. */
-export function bothOf(decision: Decision): Cell | undefined {
-  if (decision.kind !== 'field' && decision.kind !== 'text') return undefined;
-  const baseKey = decision.base === undefined ? undefined : cellKey(decision.base);
-  const changed = decision.cells.filter((cell) => cell.is === 'value' && cellKey(cell) !== baseKey);
-  const distinct = new Map(changed.flatMap((cell) => (cell.is === 'value' ? [[cellKey(cell), cell.value]] : [])));
-  const values = [...distinct.values()];
-  if (values.length < 2) return undefined;
-  const joined = joinedOf(decision.verdict);
-  if (joined !== undefined) return joined;
-  if (values.every((value) => typeof value === 'string')) return cellOf(concatenated(values, decision.kind));
-  if (!values.every(isArray)) return undefined;
-  return cellOf([...new Map(values.flat().map((item) => [canonical(item), item])).values()]);
-}
-
-function concatenated(values: readonly string[], kind: DecisionKind): string {
-  if (kind === 'field') return values.join(values.some((value) => value.includes('\n')) ? '\n' : ' ');
-  return values.reduce((text, next) => (text === '' || text.endsWith('\n') ? text + next : `${text}\n${next}`), '');
 }
 
 function numberIn(cell: Cell | undefined): number | undefined {

@@ -22,6 +22,7 @@ import {
   type Cell,
   type Decision,
   type DecisionKind,
+  type DeclaredField,
 } from './decision.ts';
 import { canonical, isArray, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
 import { entriesIn, joinedList, joinedOrder } from './list-merge.ts';
@@ -31,10 +32,16 @@ import { joinedTexts } from './text-merge.ts';
 import type { MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
 
-interface Path {
-  readonly names: readonly string[];
-  /** Formats a path segment for display. */
+/** What the caller knows about a record's fields. */
+export interface Fields {
+  /** Formats a field name or a column's label for the label of a decision. */
   readonly shown: (name: string) => string;
+  /** The declared columns by field. */
+  readonly declared: ReadonlyMap<string, DeclaredField>;
+}
+
+interface Path extends Fields {
+  readonly names: readonly string[];
   /** Every change below this path is left to the user. */
   readonly isAsked?: boolean;
   /** Entries that one version moved to another list while another version removed them or moved them elsewhere. */
@@ -60,16 +67,15 @@ interface Versions {
   readonly cells: readonly Cell[];
 }
 
-/** @param shown Formats a field name for the label of a decision. */
-export function mergeJson(input: MergeInput, shown: (name: string) => string): Tree {
+export function mergeJson(input: MergeInput, fields: Fields): Tree {
   const cells = input.columns.map((column) => (column.deleted ? DELETED : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
-  const tree = walk({ names: [], shown }, { base, cells });
+  const tree = walk({ ...fields, names: [] }, { base, cells });
   if (base?.is !== 'value') return tree;
   const result = buildJson(tree, (decision) => joinedOf(decision.verdict) ?? decision.base ?? ABSENT);
   const versions = living({ base, cells }).map(entriesOf);
   const moved = new Set(movedApart({ base: entriesOf(base), versions, result: entriesOf(result) }));
-  return moved.size === 0 ? tree : walk({ names: [], shown, moved }, { base, cells });
+  return moved.size === 0 ? tree : walk({ ...fields, names: [], moved }, { base, cells });
 }
 
 /** The decisions of a tree, in document order. */
@@ -120,7 +126,7 @@ function walk(path: Path, versions: Versions): Tree {
   if (verdict === 'same') return { is: 'settled', cell: living(versions)[0] ?? versions.base ?? ABSENT };
   const tree = walkObject(path, versions) ?? walkRows(path, versions);
   if (tree !== undefined) return tree;
-  const own = fieldVerdict(versions, verdict);
+  const own = fieldVerdict(versions, verdict, declaredAt(path));
   const { moved } = path;
   const isAsked =
     path.isAsked === true ||
@@ -132,9 +138,19 @@ function entriesOf(cell: Cell): readonly string[] {
   return cell.is === 'value' ? entriesIn(cell.value) : [];
 }
 
-function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): Decision['verdict'] {
+function declaredAt({ names: [field, inner], declared }: Path): DeclaredField | undefined {
+  return field === undefined || inner !== undefined ? undefined : declared.get(field);
+}
+
+function fieldVerdict(
+  { base, cells }: Versions,
+  verdict: Decision['verdict'],
+  declared: DeclaredField | undefined,
+): Decision['verdict'] {
   if (verdict.state === 'auto') {
-    return verdict.by.length > 1 && changesNumber(base, verdict.take)
+    // Two people who set the same price agree. Only a count or a text can hold a number that each changed once.
+    const mayCount = declared === undefined || declared.combination === 'sum' || declared.combination === 'join';
+    return mayCount && verdict.by.length > 1 && changesNumber(base, verdict.take)
       ? { state: 'choose', why: 'same-number' }
       : verdict;
   }
@@ -302,7 +318,8 @@ function isHeld(versions: Versions): boolean {
 }
 
 function decisionAt(path: Path, kind: DecisionKind, { base, cells }: Versions, verdict: Decision['verdict']): Decision {
-  const sum = sumOf(base, cells);
+  const declared = kind === 'field' ? declaredAt(path) : undefined;
+  const sum = declared?.combination === 'sum' ? sumOf(base, cells) : undefined;
   return {
     id: `${kind}${JSON.stringify(path.names)}`,
     kind,
@@ -310,6 +327,7 @@ function decisionAt(path: Path, kind: DecisionKind, { base, cells }: Versions, v
     cells,
     verdict,
     ...(base === undefined ? {} : { base }),
+    ...(declared === undefined ? {} : { declared }),
     ...(sum === undefined ? {} : { sum }),
   };
 }
@@ -318,8 +336,9 @@ function into(path: Path, name: string): Path {
   return { ...path, names: [...path.names, name] };
 }
 
-function labelOf({ names, shown }: Path, kind: DecisionKind): string {
-  const place = [...names.map(shown), ...(kind === 'order' ? [t('rowOrder')] : [])].join(' › ');
+function labelOf({ names, shown, declared }: Path, kind: DecisionKind): string {
+  const labels = names.map((name, depth) => shown((depth === 0 ? declared.get(name)?.spec.label : undefined) ?? name));
+  const place = [...labels, ...(kind === 'order' ? [t('rowOrder')] : [])].join(' › ');
   return place === '' ? t('wholeValue') : place;
 }
 

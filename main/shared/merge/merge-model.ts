@@ -3,7 +3,7 @@
  * types get their own decisions, so that neither is silently dropped.
  */
 import { cellOf, decide, DELETED, type Cell, type Decision } from './decision.ts';
-import { buildJson, decisionsIn, mergeJson, type Tree } from './json-merge.ts';
+import { buildJson, decisionsIn, mergeJson, type Fields, type Tree } from './json-merge.ts';
 import { withNumbersOf } from './number-notation.ts';
 import { serializeLike } from './json-style.ts';
 import { buildText, mergeText, type Passage } from './text-merge.ts';
@@ -24,12 +24,10 @@ export interface MergeModel<C extends Column = Column> extends MergeInput<C> {
   readonly decisions: readonly Decision[];
 }
 
-/** @param nameOf Formats a field name for the label of a decision. */
-export function modelOf<C extends Column>(
-  input: MergeInput<C>,
-  nameOf: (field: string) => string = (field) => field,
-): MergeModel<C> {
-  const body = bodyOf(input, nameOf);
+const UNDECLARED: Fields = { shown: (name) => name, declared: new Map() };
+
+export function modelOf<C extends Column>(input: MergeInput<C>, fields = UNDECLARED): MergeModel<C> {
+  const body = bodyOf(input, fields);
   const existence = existenceOf(input);
   // A binary value keeps its own content type: one version's bytes with another's type would be invalid.
   const contentType = body.kind === 'binary' && body.decision !== undefined ? undefined : contentTypeOf(input);
@@ -76,10 +74,10 @@ function typedIn(tree: Tree, cellFor: (decision: Decision) => Cell): string | un
   return JSON.stringify(marked.value).replace(/"\\u0000(\d+)"/g, (mark, number) => texts[Number(number) - 1] ?? mark);
 }
 
-function bodyOf(input: MergeInput, nameOf: (field: string) => string): Body {
+function bodyOf(input: MergeInput, fields: Fields): Body {
   switch (input.kind) {
     case 'json':
-      return { kind: 'json', tree: mergeJson(input, nameOf) };
+      return { kind: 'json', tree: mergeJson(input, fields) };
     case 'text':
       return { kind: 'text', passages: mergeText(input) };
     case 'binary': {

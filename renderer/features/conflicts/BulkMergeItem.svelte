@@ -38,7 +38,7 @@
           {#if decision.kind === 'whole'}
             <span class="quiet">{t('onlyChangedFile')}</span>
           {:else if decision.verdict.state === 'auto'}
-            <ValueText cell={decision.verdict.take} against={decision.base} absentWords={t('removed')} />
+            <ValueText {decision} cell={decision.verdict.take} against={decision.base} absentWords={t('removed')} />
           {/if}
           <span class="quiet">{verdictText(decision.verdict, look.model.columns)}</span>
         </dd>

@@ -8,7 +8,9 @@
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { writersShort, writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
+  import { questionText } from './labels.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
@@ -20,6 +22,7 @@
   }
   let { row, index, inbox }: Props = $props();
   const app = getApp();
+  const labels = getFieldLabels();
   const mergingNow = getMergePresence();
 
   const look = $derived(inbox.cachedSummary(row));
@@ -48,8 +51,8 @@
     </span>
   </span>
   <span class="what">
-    {#if known !== null && known.questionTexts.length > 0}<span class="asked" data-testid="conflict-asked">
-        {visibleText(known.questionTexts.join(' · '))}
+    {#if known !== null && known.questions.length > 0}<span class="asked" data-testid="conflict-asked">
+        {visibleText(known.questions.map((decision) => questionText(decision, labels)).join(' · '))}
       </span>{/if}
     <span class="who" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
       {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
@@ -64,10 +67,12 @@
       <Badge>{t('checking')}</Badge>
     {:else if safe}
       <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />{t('autoMergeable')}</Badge>
-    {:else if known.questions === 0}
+    {:else if known.questions.length === 0}
       <Badge>{t('justMerged')}</Badge>
     {:else}
-      <Badge tone="conflict"><CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions })}</Badge>
+      <Badge tone="conflict">
+        <CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions.length })}
+      </Badge>
       {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
           {t('autoCount', { count: known.settled })}
         </span>{/if}

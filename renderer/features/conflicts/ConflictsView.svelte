@@ -7,6 +7,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../columns/field-labels.ts';
   import { Bulk } from './bulk-merge.svelte.ts';
   import { Inbox } from './inbox.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -20,6 +21,7 @@
   const app = getApp();
   const inbox = new Inbox({ api: app.client, onEvent: (handler) => app.onEvent(handler), first: () => app.conflicts });
   onDestroy(() => inbox.close());
+  provideFieldLabels(app);
 
   const page = $derived(app.conflicts);
   const count = $derived(inbox.rows.length);

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** A decision's status text and extra choices: sum, keep both, leave out, reset. */
   import { Combine, Minus, RotateCcw, Sigma } from '@lucide/svelte';
-  import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
+  import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { bothOf } from './model/keep-both.ts';
   import { getMerge } from './merge.svelte.ts';
   import { choiceText, sumText, verdictText } from './labels.ts';
   import { t } from './messages.ts';

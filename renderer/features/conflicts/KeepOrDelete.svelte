@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { writersShort } from '../../client/writer.ts';
   import Button from '../../ui/Button.svelte';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import BytesShown from './BinaryPreview.svelte';
   import ColumnLabel from './ColumnLabel.svelte';
   import { fieldLines } from './labels.ts';
@@ -19,6 +20,7 @@
   }
   let { model, decision }: Props = $props();
   const merge = getMerge();
+  const labels = getFieldLabels();
 
   const chosen = $derived(merge.cellOf(decision));
   const own = $derived(model.columns[merge.ownColumn]);
@@ -35,7 +37,7 @@
       ([index, { deleted }]) => model.columns.findIndex((column) => column.deleted === deleted) === index,
     ),
   );
-  const textOf = ({ value }: Column) => cellOf(model.kind === 'json' ? fieldLines(value) : value);
+  const textOf = ({ value }: Column) => cellOf(model.kind === 'json' ? fieldLines(value, labels) : value);
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the question is a stop for the arrow keys and for Tab) -->

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { getFieldLabels } from '../columns/field-labels.ts';
   import { getMerge } from './merge.svelte.ts';
+  import { isEditable } from './model/resolution.ts';
   import DecisionTools from './DecisionTools.svelte';
   import ResultEdit from './ResultEdit.svelte';
   import StateMark from './StateMark.svelte';
@@ -15,13 +15,12 @@
   }
   let { decision }: Props = $props();
   const merge = getMerge();
-  const labels = getFieldLabels();
 
   const mark = $derived(merge.markOf(decision));
   const focused = $derived(merge.focused === decision.id);
   const tabindex = $derived(focused ? 0 : -1);
-  const editable = $derived(decision.kind !== 'whole' && merge.phase === 'merging');
-  const parts = $derived(labels.path(decision.label).split(' › '));
+  const editable = $derived(isEditable(decision) && merge.phase === 'merging');
+  const parts = $derived(decision.label.split(' › '));
   const result = $derived(merge.cellOf(decision));
 </script>
 
@@ -72,11 +71,13 @@
     {:else if merge.choiceOf(decision)?.take === 'all'}
       <span class="plain">{t('resultAll')}</span>
     {:else if result === undefined}
-      <span class="unknown">{t('resultOpen')}</span>
+      <span class="unknown undecided">{t('resultOpen')}</span>
     {:else if decision.kind === 'whole'}
       <span class="plain">{t('resultOne')}</span>
     {:else}
-      <ValueText cell={result} against={decision.base} absentWords={t('leftOut')} />
+      <span class="value">
+        <ValueText {decision} cell={result} against={decision.base} absentWords={t('leftOut')} />
+      </span>
     {/if}
   </td>
 </tr>
@@ -123,7 +124,6 @@
   }
   .path {
     min-width: 0;
-    font-family: var(--font-mono);
     font-size: var(--size-s);
     overflow-wrap: break-word;
     color: var(--text-muted);
@@ -184,7 +184,14 @@
     color: var(--text-muted);
     font-size: var(--size-s);
   }
+  .value {
+    display: block;
+    padding: 0.3125rem var(--space-2);
+  }
   .unknown {
     font-style: italic;
+  }
+  .undecided {
+    color: var(--conflict);
   }
 </style>

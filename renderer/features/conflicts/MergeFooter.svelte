@@ -4,6 +4,8 @@
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { getMerge } from './merge.svelte.ts';
+  import { bothOf } from './model/keep-both.ts';
+  import { isEditable } from './model/resolution.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -17,6 +19,8 @@
   const decisions = $derived(merge.model?.decisions ?? []);
   const safe = $derived(decisions.filter(({ verdict }) => verdict.state === 'auto'));
   const overruled = $derived(safe.some((decision) => merge.choiceOf(decision) !== undefined));
+  const focused = $derived(decisions.find(({ id }) => id === merge.focused));
+  const offersBoth = $derived(focused !== undefined && (focused.kind === 'whole' || bothOf(focused) !== undefined));
   const done = $derived(decisions.length - merge.openCount);
   const words = $derived(
     decisions.length === 0
@@ -41,8 +45,8 @@
       {t('keyTake')}
     </span>
     {#if merge.onlyEdit === undefined}<span><Kbd keys={['0']} /> {t('keyBefore')}</span>
-      <span><Kbd keys={['b']} /> {t('keyBoth')}</span>
-      <span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}
+      {#if offersBoth}<span><Kbd keys={['b']} /> {t('keyBoth')}</span>{/if}
+      {#if focused !== undefined && isEditable(focused)}<span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}{/if}
   </span>
   <span class="space"></span>
   {#if overruled}

@@ -2,6 +2,7 @@
   /** A live preview of the value that would be saved. */
   import { UNDECIDED } from './model/outcome.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
+  import { getFieldLabels } from '../columns/field-labels.ts';
   import BytesShown from './BinaryPreview.svelte';
   import { fieldLines } from './labels.ts';
   import { columnByDot, type Column } from './model/siblings.ts';
@@ -9,6 +10,7 @@
   import { t } from './messages.ts';
 
   const merge = getMerge();
+  const labels = getFieldLabels();
   let paper = $state<HTMLElement>();
   const CHARS_MAX = 100_000;
 
@@ -20,7 +22,7 @@
       : undefined,
   );
   const preview = $derived(outcome?.preview ?? '');
-  const text = $derived(visibleText(merge.model?.kind === 'json' ? fieldLines(preview) : preview));
+  const text = $derived(visibleText(merge.model?.kind === 'json' ? fieldLines(preview, labels) : preview));
   const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
 
   /** Keep the first undecided part in view. */

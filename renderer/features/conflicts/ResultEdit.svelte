@@ -3,11 +3,10 @@
   import { Pencil } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { editText, isEditedAsText, type Choice } from './model/resolution.ts';
+  import { editText, inputTypeOf, isEditedAsText, type Choice } from './model/resolution.ts';
   import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../ui/undo-command.ts';
-  import { getFieldLabels } from '../columns/field-labels.ts';
   import ValueText from './ValueText.svelte';
   import { t } from './messages.ts';
 
@@ -18,8 +17,7 @@
     large?: boolean;
   }
   let { decision, tabindex = 0, large = false }: Props = $props();
-  const labels = getFieldLabels();
-  const label = $derived(labels.path(decision.label));
+  const label = $derived(decision.label);
   const merge = getMerge();
   const id = $props.id();
 
@@ -81,7 +79,7 @@
     onkeydown={onUndoRedo}
     onbeforeinput={onUndoRedo}
     onblur={() => (editing = invalid)}></textarea>
-  {#if invalid}<p {id} role="alert">{t('invalidJson')}</p>{/if}
+  {#if invalid}<p {id} role="alert">{inputTypeOf(decision)?.misfit() ?? t('invalidJson')}</p>{/if}
 {:else}
   <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
     <span class="visually-hidden">{t('editResult', { label })}</span>
@@ -89,7 +87,7 @@
       {#if cell === undefined}
         <span class="open">{invalid ? t('resultInvalid') : t('resultOpen')}</span>
       {:else}
-        <ValueText {cell} against={decision.base} absentWords={t('leftOut')} />
+        <ValueText {decision} {cell} against={decision.base} absentWords={t('leftOut')} />
       {/if}
     </span>
     <Pencil size={13} aria-hidden="true" />

@@ -60,6 +60,7 @@
           />{/if}
       {:else}
         <ValueText
+          {decision}
           {cell}
           against={number === 0 ? undefined : decision.base}
           absentWords={decision.base?.is === 'value' && number > 0 ? t('removed') : t('noSuchField')}

@@ -2,6 +2,7 @@
   /** Shows a reader all versions of a key, side by side. */
   import { onDestroy, untrack } from 'svelte';
   import type { ReadResult } from '../../../main/contract/index.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { isChange, messageOf } from '../../client/client.ts';
@@ -12,7 +13,9 @@
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { oneAtATime } from '../../ui/one-at-a-time.ts';
+  import { provideFieldLabels } from '../columns/field-labels.ts';
   import OpenVersion from '../files/editing/OpenVersion.svelte';
+  import { fieldLines } from './labels.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -26,6 +29,7 @@
 
   const app = getApp();
   const name = untrack(() => ({ bucket, key }));
+  const labels = provideFieldLabels(app, name.bucket);
   let read = $state.raw<ReadResult | null>(null);
   let error = $state<string | null>(null);
 
@@ -55,7 +59,8 @@
           {#if version.deleted}
             <p>{t('deleted')}</p>
           {:else if encoding === 'utf8' && version.file === undefined && (value ?? '').length <= CHARS_MAX}
-            <pre>{visibleText(value ?? '')}</pre>
+            {@const text = value ?? ''}
+            <pre>{visibleText(languageOf(version.contentType) === 'json' ? fieldLines(text, labels) : text)}</pre>
           {:else}
             <OpenVersion {name} {version} />
           {/if}

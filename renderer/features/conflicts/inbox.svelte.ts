@@ -2,10 +2,11 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/contract/index.ts';
 import { summarizeConflict, rowId, type ConflictSummary } from './model/conflict-summary.ts';
+import { withColumns } from './model/merge-model.ts';
 import type { WriteApi } from './model/saving.ts';
 
 export interface InboxPorts {
-  readonly api: WriteApi & Pick<Api, 'conflicts'>;
+  readonly api: WriteApi & Pick<Api, 'conflicts' | 'schema'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   /** The first page, which the app keeps up to date; `null` until it is loaded. */
   readonly first: () => ConflictPage | null;
@@ -95,8 +96,9 @@ export class Inbox {
   }
 
   async #read(row: ConflictRow): Promise<ConflictSummary | 'unknown'> {
-    const read = await this.#ports.api.get({ bucket: row.bucket, key: row.key }).catch(() => null);
-    return read === null ? 'unknown' : summarizeConflict(row, read);
+    const { api } = this.#ports;
+    const read = await withColumns(api, row.bucket, api.get({ bucket: row.bucket, key: row.key })).catch(() => null);
+    return read === null ? 'unknown' : summarizeConflict(row, read, read.specs);
   }
 
   #remember(id: string, look: ConflictSummary | 'unknown'): void {

@@ -1,5 +1,6 @@
 /** Keyboard shortcuts and focus movement of the merge screen. Only Ctrl+Enter and Esc work while typing. */
-import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
+import type { Decision } from '../../../main/shared/merge/decision.ts';
+import { bothOf } from './model/keep-both.ts';
 import type { MergeModel } from './model/merge-model.ts';
 import { dotAt } from './model/outcome.ts';
 import type { Choice } from './model/resolution.ts';

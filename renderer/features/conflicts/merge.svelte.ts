@@ -8,11 +8,18 @@
  * Invariant: a save always passes the context of `read`, which holds the versions on screen.
  */
 import { createContext } from 'svelte';
-import type { ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
+import type { Api, ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
 import { MergeDraft, restore, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
-import { mergeModel, onlyEditOf, withoutImplied, type MergeModel } from './model/merge-model.ts';
+import {
+  mergeModel,
+  onlyEditOf,
+  withColumns,
+  withoutImplied,
+  type MergeModel,
+  type MergeRead,
+} from './model/merge-model.ts';
 import { outcomeOf } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import {
@@ -32,7 +39,7 @@ import { hasCode } from '../../../main/shared/reads.ts';
 export const [getMerge, setMerge] = createContext<Merge>();
 
 export interface MergePorts {
-  readonly api: WriteApi;
+  readonly api: WriteApi & Pick<Api, 'schema'>;
   readonly storage: DraftStorage;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   /** The team id, which keeps the drafts of different teams separate. */
@@ -59,10 +66,10 @@ export class Merge {
   #shownAuthors: readonly string[] = [];
 
   phase = $state<Phase>('loading');
-  read = $state.raw<ReadResult | null>(null);
+  read = $state.raw<MergeRead | null>(null);
   resolution = $state.raw(UNTOUCHED);
   /** A read with newer versions than those on screen. */
-  newer = $state.raw<ReadResult | null>(null);
+  newer = $state.raw<MergeRead | null>(null);
   /** The user dismissed the banner about `newer`. */
   isNewerDismissed = $state(false);
   focused = $state<string | null>(null);
@@ -76,7 +83,9 @@ export class Merge {
   draftLost = $state(0);
 
   /** The model in dot order. Results are built from it, so they are the same on every device. */
-  readonly #dotOrdered: MergeModel | null = $derived(this.read === null ? null : mergeModel(this.read));
+  readonly #dotOrdered: MergeModel | null = $derived(
+    this.read === null ? null : mergeModel(this.read, this.read.specs),
+  );
   readonly #dotOrderedById: ReadonlyMap<string, Decision> = $derived(
     new Map(this.#dotOrdered?.decisions.map((decision) => [decision.id, decision])),
   );
@@ -226,7 +235,7 @@ export class Merge {
     await this.load();
   }
 
-  #show(read: ReadResult): void {
+  #show(read: MergeRead): void {
     this.#shownAuthors = this.model?.columns.flatMap(({ authors }) => authors.map(({ memberId }) => memberId)) ?? [];
     this.read = read;
     this.newer = null;
@@ -250,7 +259,11 @@ export class Merge {
     this.#storeDraft();
   }
 
-  async #fetch(): Promise<ReadResult> {
+  #fetch(): Promise<MergeRead> {
+    return withColumns(this.#ports.api, this.name.bucket, this.#fetchVersions());
+  }
+
+  async #fetchVersions(): Promise<ReadResult> {
     const { api } = this.#ports;
     try {
       return await api.get(this.name);

@@ -18,6 +18,7 @@ import type { App } from '../../context/app.svelte.ts';
 import type { KeyKind } from '../../context/overlays.svelte.ts';
 import { savedState } from '../copies/saved-state.ts';
 import type { Unreadable } from '../copies/unreadable.ts';
+import type { Sides } from '../text/merge-text.ts';
 import type { ClosedEntries } from './closed-entries.ts';
 import type { InvalidInput } from './drafts.ts';
 import type { EntryContext } from './entry-context.ts';
@@ -47,6 +48,8 @@ export class Entry {
 
   /** Set by `LiveTyping` while the text is on screen. */
   collaborators: Collaborators | null = null;
+  /** The folder's declared columns. A record's form sets them. */
+  declared: Sides['declared'];
 
   readonly tombstone = $derived.by(() => (this.current === null ? newest(this.read?.siblings ?? []) : null));
   /**

@@ -129,7 +129,10 @@ export class LiveTyping implements Collaborators {
     return this.#channel.others.some(
       ({ window, member, unsaved }) =>
         window < this.#channel.window &&
-        needsTurns({ common: savedText, mine: text, contentType }, rebaseTyping(this.#saved, unsaved, member)),
+        needsTurns(
+          { common: savedText, mine: text, contentType, declared: this.#entry.declared },
+          rebaseTyping(this.#saved, unsaved, member),
+        ),
     );
   }
 
@@ -140,7 +143,7 @@ export class LiveTyping implements Collaborators {
     if (remote === undefined) return mergeText(sides);
     const typed = { ...remote, own: typedSplices(common, mine, this.cursor) };
     if (theirs !== common) this.remoteEdit = { before: mine, splices: remoteSplices(typed) };
-    return mergeText(sides) ?? interleave(sides, typed);
+    return mergeText(sides) ?? interleave({ ...sides, declared: this.#entry.declared }, typed);
   }
 
   join(read: ReadResult): Sibling | undefined {
@@ -205,7 +208,12 @@ export class LiveTyping implements Collaborators {
 
   #joinSaves(read: ReadResult): JoinedSaves | undefined {
     if (this.#isUnseen || this.#entry.inConflict || this.#channel.isReader) return undefined;
-    return joinSaves(read, this.#entry.savedText, (version, text) => this.#findSave(version, text));
+    return joinSaves(
+      read,
+      this.#entry.savedText,
+      (version, text) => this.#findSave(version, text),
+      this.#entry.declared,
+    );
   }
 
   /** Only one window may join siblings, or its saves would cross again: the highest id among the writers still here. */

@@ -2,9 +2,9 @@
 import { compareNames } from '../../ui/name-order.ts';
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import { columnKind, SAMPLE_ROWS, type Column } from './columns.ts';
-import { kindNamed } from '../../../main/shared/fields/kinds.ts';
+import { formatValue, plainText, kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { isEmptyValue } from '../../../main/shared/fields/column-types.ts';
-import { formatValue, plainText, type TableRow } from './rows.ts';
+import type { TableRow } from './rows.ts';
 import { dateKind } from '../../../main/shared/fields/kinds/date.ts';
 import { t } from './messages.ts';
 

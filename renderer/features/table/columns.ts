@@ -2,9 +2,9 @@
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import type { ColumnType } from '../../../main/shared/fields/column-types.ts';
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
-import { kindNamed, type FieldKind } from '../../../main/shared/fields/kinds.ts';
+import { formatValue, kindNamed, type FieldKind } from '../../../main/shared/fields/kinds.ts';
 import { amountOf, decimalMarkOf } from '../../../main/shared/fields/amounts.ts';
-import { formatValue, NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
+import { NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
 import { t } from './messages.ts';
 
 /** A field that occurs in the records, or the records' names. */

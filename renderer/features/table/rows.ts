@@ -3,7 +3,7 @@ import type { RecordRow } from '../../../main/contract/index.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../../../main/shared/merge/json-source.ts';
 import { readRecord, textOf, type RecordField } from '../../../main/shared/fields/record.ts';
 import { looseMatcherOf, looseQueryOf } from '../../../main/shared/search/loose.ts';
-import { kindOf, kindNamed } from '../../../main/shared/fields/kinds.ts';
+import { formatValue, kindNamed } from '../../../main/shared/fields/kinds.ts';
 
 export interface TableRow {
   readonly key: string;
@@ -124,15 +124,6 @@ function fieldsIn(text: string): ReadonlyMap<string, RecordField> | undefined {
 
 export function formatField(field: RecordField | undefined): string {
   return field === undefined ? '' : kindNamed(field.kind).format(textOf(field));
-}
-
-/** The displayed text of a parsed value. */
-export function formatValue(value: unknown): string {
-  return kindOf(value).format(plainText(value));
-}
-
-export function plainText(value: unknown): string {
-  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
 }
 
 /** A string can be found both as it is stored and as it is displayed. */

@@ -5,7 +5,7 @@
 import type { ReadResult, Sibling, TypedSplice } from '../../../main/contract/index.ts';
 import { fingerprint } from '../../client/fingerprint.ts';
 import { interleave, remoteSplices } from './interleave.ts';
-import { mergeText } from './merge-text.ts';
+import { mergeText, type Sides } from './merge-text.ts';
 import type { PublishedSave } from './published.ts';
 import { applySplices, goesFirst, typedSplices } from './unsaved.ts';
 
@@ -27,6 +27,7 @@ export function joinSaves(
   { siblings, base, baseIsOld }: ReadResult,
   savedText: string,
   findSave: (version: Sibling, text: string) => PublishedSave | undefined,
+  declared?: Sides['declared'],
 ): JoinedSaves | undefined {
   if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
   const { value: common, contentType, writtenBy: author } = base;
@@ -44,7 +45,7 @@ export function joinSaves(
   let [text, own] = [first.text, first.edits];
   let splices: readonly TypedSplice[] = [];
   for (const save of saves.filter((one) => one !== first)) {
-    const sides = { common, mine: text, theirs: save.text, contentType };
+    const sides = { common, mine: text, theirs: save.text, contentType, declared };
     const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
     const next = mergeText(sides) ?? interleave(sides, typed);
     if (next === undefined) return undefined;

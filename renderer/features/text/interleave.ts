@@ -30,9 +30,9 @@ export interface Typed {
 
 /** Returns `undefined` for a conflict. */
 export function interleave(sides: Sides, typed: Typed = diffed(sides)): string | undefined {
-  const { common, mine, theirs, contentType } = sides;
+  const { common, mine, contentType } = sides;
   const language = languageOf(contentType);
-  if (language === 'json') return interleaveJson(common, mine, theirs);
+  if (language === 'json') return interleaveJson(sides);
   const { isFirst } = typed;
   const join = (texts: Texts): string => applySplices(texts.mine, remoteSplices({ ...diffed(texts), isFirst }));
   const texts = language === 'markdown' ? withTablesMerged(sides, join) : undefined;
@@ -60,12 +60,12 @@ function diffed({ common, mine, theirs }: Texts): Typed {
   return { own: typedSplices(common, mine), others: typedSplices(common, theirs), isFirst: false };
 }
 
-function interleaveJson(common: string, mine: string, theirs: string): string | undefined {
+function interleaveJson({ common, mine, theirs, declared = new Map() }: Sides): string | undefined {
   const [base, ...columns] = [common, mine, theirs].map((value) =>
     columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'),
   );
   if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
-  const model = modelOf({ kind: 'json', columns, base });
+  const model = modelOf({ kind: 'json', columns, base }, { shown: (name) => name, declared });
   const cells = new Map(
     model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? interleaveCell(decision)]),
   );
@@ -73,7 +73,9 @@ function interleaveJson(common: string, mine: string, theirs: string): string | 
   return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
 }
 
-function interleaveCell({ base, cells: [mine, theirs] }: Decision): Cell | undefined {
+function interleaveCell({ base, cells: [mine, theirs], declared }: Decision): Cell | undefined {
+  // A choice or a person's name may be as long as a sentence.
+  if (declared !== undefined && declared.combination !== 'join') return undefined;
   const [before, own, other] = [base, mine, theirs].map((cell) =>
     cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
   );
@@ -97,11 +99,8 @@ function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boole
 /**
  * Whether remote and local unsaved edits would conflict if saved concurrently, but can be interleaved if saved in turn.
  */
-export function needsTurns(
-  { common, mine, contentType }: Omit<Sides, 'theirs'>,
-  splices: readonly TypedSplice[],
-): boolean {
+export function needsTurns(own: Omit<Sides, 'theirs'>, splices: readonly TypedSplice[]): boolean {
   if (splices.length === 0) return false;
-  const sides = { common, mine, theirs: applySplices(common, splices), contentType };
+  const sides = { ...own, theirs: applySplices(own.common, splices) };
   return mergeAsMember(sides) === undefined && interleave(sides) !== undefined;
 }

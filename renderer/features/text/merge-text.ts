@@ -1,6 +1,7 @@
 /** Merges a remote save into the local text, by the same rules as the members' automatic merge. */
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { autoMerge } from '../../../main/shared/merge/auto-merge.ts';
+import type { DeclaredField } from '../../../main/shared/merge/decision.ts';
 import type { Version } from '../../../main/shared/merge/versions.ts';
 import { withTablesMerged } from './table-merge.ts';
 
@@ -11,6 +12,8 @@ export interface Sides {
   readonly theirs: string;
   /** Determines whether the merge compares fields or lines. */
   readonly contentType: string;
+  /** The declared columns of a record's folder. */
+  readonly declared?: ReadonlyMap<string, DeclaredField> | undefined;
 }
 
 /**

@@ -41,6 +41,7 @@ function oneOf(text: string, trueWords: readonly string[], falseWords: readonly 
 export const declaredBoolean: Declared<boolean> = {
   name: 'boolean',
   label: booleanKind.label,
+  combination: 'none',
   type: () => ({
     fits: (value) => typeof value === 'boolean',
     misfit: () => t('notBoolean'),

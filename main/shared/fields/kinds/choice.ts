@@ -9,6 +9,7 @@ const PLACE_DIGITS = 5;
 export const declaredChoice: Declared<string> = {
   name: 'choice',
   label: () => t('kindChoice'),
+  combination: 'none',
   type({ choices = [] }) {
     const places = placesOf(choices);
     return {
@@ -29,6 +30,7 @@ export const declaredChoice: Declared<string> = {
 export const declaredChoices: Declared<readonly string[]> = {
   name: 'choices',
   label: () => t('kindChoices'),
+  combination: 'union',
   type({ choices = [] }) {
     const places = placesOf(choices);
     return {

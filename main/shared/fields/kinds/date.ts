@@ -75,6 +75,7 @@ function fromCell(cell: Cell, text: string, { dayOrder }: CellNotation): string 
 export const declaredDate: Declared<string> = {
   name: 'date',
   label: dateKind.label,
+  combination: 'none',
   type: () => ({
     fits: (value): value is string => dateKind.recognizes(value),
     misfit: () => t('notDate'),

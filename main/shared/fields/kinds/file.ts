@@ -6,6 +6,7 @@ import { t } from '../messages.ts';
 export const declaredFile: Declared<string> = {
   name: 'file',
   label: () => t('kindFile'),
+  combination: 'none',
   type: () => ({
     fits: (value): value is string => typeof value === 'string' && linksIn(value).length > 0,
     misfit: () => t('notFile'),

@@ -11,6 +11,7 @@ type Result = number | string | boolean | FormulaError;
 export const declaredFormula: Declared<Result> = {
   name: 'formula',
   label: () => t('kindFormula'),
+  combination: 'none',
   type(spec) {
     const formatNumber = numberFormat(spec);
     const format = (result: Result): string => {

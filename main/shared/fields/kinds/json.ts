@@ -11,6 +11,9 @@ export const jsonKind: Kind<'json'> = {
   // A table cell cannot edit JSON, so its input becomes text.
   parse: () => undefined,
   format: (text) => text.replace(/\s+/g, ' '),
+  // The entries of a list of numbers often have a meaning only together, as coordinates do.
+  combination: (value) =>
+    Array.isArray(value) && !value.some((entry) => typeof entry === 'number') ? 'union' : 'none',
   sortRank: 50,
   filter: 'values',
   control: 'source',

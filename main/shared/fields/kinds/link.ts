@@ -6,6 +6,7 @@ import { t } from '../messages.ts';
 export const declaredLink: Declared<string> = {
   name: 'link',
   label: () => t('kindLink'),
+  combination: 'none',
   type: () => ({
     fits: (value) => typeof value === 'string',
     misfit: () => t('notLink'),

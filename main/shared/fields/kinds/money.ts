@@ -8,6 +8,7 @@ const DEFAULT_DECIMALS = 2;
 export const declaredMoney: Declared<number> = {
   name: 'money',
   label: () => t('kindMoney'),
+  combination: 'none',
   type(spec) {
     const currency = CURRENCY_CODE.test(spec.currency ?? '') ? spec.currency : undefined;
     let signs: readonly string[] | undefined;

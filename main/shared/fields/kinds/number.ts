@@ -43,12 +43,18 @@ export const numberKind: ColumnKind<'number'> = {
   fromCell: (cell, text, { decimalMark }) => (typeof cell === 'number' ? cell : amountOf(text, decimalMark)),
 };
 
-export const declaredNumber: Declared<number> = { name: 'number', label: numberKind.label, type: numberType };
+export const declaredNumber: Declared<number> = {
+  name: 'number',
+  label: numberKind.label,
+  combination: 'none',
+  type: numberType,
+};
 
 /** A number that the table changes by additions, which all count if they are made apart. */
 export const declaredCount: Declared<number> = {
   name: 'count',
   label: () => t('kindCount'),
+  combination: 'sum',
   type: (spec) => ({ ...numberType(spec), blank: '0' }),
 };
 

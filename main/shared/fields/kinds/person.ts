@@ -5,6 +5,7 @@ import { t } from '../messages.ts';
 export const declaredPerson: Declared<string> = {
   name: 'person',
   label: () => t('kindPerson'),
+  combination: 'none',
   type: () => ({
     fits: (value) => typeof value === 'string',
     misfit: () => t('notPerson'),

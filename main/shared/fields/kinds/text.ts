@@ -1,6 +1,10 @@
+import { linksIn } from '../../links/field-links.ts';
+import { readingsOf } from '../../merge/amounts.ts';
+import { isRecordId } from '../../record-id.ts';
 import { cellToText } from '../cell.ts';
 import type { ColumnKind, Declared } from '../kind.ts';
 import { t } from '../messages.ts';
+import { dateOf } from '../spellings.ts';
 import { fitsField } from '../text-field.ts';
 
 export const textKind: ColumnKind<'text'> = {
@@ -14,6 +18,7 @@ export const textKind: ColumnKind<'text'> = {
   parse: () => undefined,
   convert: (text) => (fitsField(text) && !text.startsWith('"') ? JSON.stringify(text) : undefined),
   format: (text) => text,
+  combination: (value) => (isSingleValue(String(value)) ? 'none' : 'join'),
   sortRank: 30,
   filter: 'values',
   control: 'textarea',
@@ -21,10 +26,23 @@ export const textKind: ColumnKind<'text'> = {
   fromCell: cellToText,
 };
 
+const TIME_AFTER_DAY = /[T ]\d\d?:\d\d\S*$/;
+
+/** Whether the text is an amount, a date, a record's id or a file's link. Two of these do not form a third. */
+function isSingleValue(text: string): boolean {
+  return (
+    readingsOf(text, undefined).length > 0 ||
+    dateOf(text.replace(TIME_AFTER_DAY, '')) !== undefined ||
+    isRecordId(text) ||
+    (/^!?\[/.test(text) && text.endsWith(')') && linksIn(text).length > 0)
+  );
+}
+
 /** A number or a boolean fits too, so that a column of any simple kind can become text. */
 export const declaredText: Declared<string | number | boolean> = {
   name: 'text',
   label: textKind.label,
+  combination: 'join',
   type: () => ({
     fits: (value) => typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean',
     misfit: () => t('notText'),

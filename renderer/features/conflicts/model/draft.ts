@@ -10,6 +10,7 @@ import {
   answersOf,
   choiceSchema,
   decisionFingerprint,
+  isOffered,
   stillAnswered,
   type Answer,
   type Choices,
@@ -79,7 +80,10 @@ export function readDraft(text: string): Draft | undefined {
 export function restore(draft: Draft, context: string, model: MergeModel): Restored {
   // An equal context is not enough: the decisions change when a base that was unreachable becomes available.
   const now = new Map(model.decisions.map((decision) => [decision.id, decisionFingerprint(decision)]));
-  if (draft.context === context && [...draft.questions].every(([id, question]) => now.get(id) === question)) {
+  const isUnchanged =
+    [...draft.questions].every(([id, question]) => now.get(id) === question) &&
+    model.decisions.every((decision) => isOffered(decision, draft.choices[decision.id]));
+  if (draft.context === context && isUnchanged) {
     return { resolution: { choices: draft.choices, past: draft.past, typing: null }, lost: 0 };
   }
   const resolution = stillAnswered(draft.answers, model);

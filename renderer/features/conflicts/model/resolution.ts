@@ -1,8 +1,11 @@
 /** The user's choices in a merge: a pure reducer with undo. */
 import * as v from 'valibot';
-import { ABSENT, bothOf, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
+import { typeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
+import { systemNotation } from '../../../../main/shared/fields/notation.ts';
+import { ABSENT, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { fingerprint } from '../../../client/fingerprint.ts';
 import { parseLossless } from '../../../../main/shared/merge/json-value.ts';
+import { bothOf } from './keep-both.ts';
 import type { MergeModel } from './merge-model.ts';
 import { columnByDot } from './siblings.ts';
 
@@ -92,23 +95,39 @@ export function choicesForColumn(model: MergeModel, column: number): Choices {
   return choice === undefined ? {} : Object.fromEntries(model.decisions.filter(isThere).map(({ id }) => [id, choice]));
 }
 
-/** The text for editing a cell: the raw string if all variants are strings, or else JSON. */
+/** Whether the result can be typed. A link or a file is stored as a reference, so the user takes a version's value. */
+export function isEditable({ kind, declared }: Decision): boolean {
+  return kind !== 'existence' && kind !== 'whole' && declared?.spec.kind !== 'link' && declared?.spec.kind !== 'file';
+}
+
+/** The column that reads the typed result as its cells do; `undefined` if the result is raw text or JSON. */
+export function inputTypeOf({ declared }: Decision): ColumnType | undefined {
+  const type = declared === undefined || declared.combination === 'join' ? undefined : typeOf(declared.spec);
+  return type?.control === 'none' ? undefined : type;
+}
+
+/** The text for editing a cell: the input of its column, the raw string if all variants are strings, or else JSON. */
 export function editText(decision: Decision, cell: Cell | undefined): string {
   if (cell?.is !== 'value') return '';
+  const type = inputTypeOf(decision);
+  if (type !== undefined) return type.toInput(cell.value, systemNotation());
   return isEditedAsText(decision) && typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value, null, 2);
 }
 
-/** Returns `undefined` if the text must be JSON and is not, or if the decision is not editable. */
+/** Returns `undefined` if the text does not fit the column, if it must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
-  if (decision.kind === 'existence' || decision.kind === 'whole') return undefined;
-  if (isEditedAsText(decision)) return cellOf(text);
-  const value = parseLossless(text);
-  return value === undefined ? undefined : { is: 'value', value, text };
+  if (!isEditable(decision)) return undefined;
+  const type = inputTypeOf(decision);
+  if (type === undefined && isEditedAsText(decision)) return cellOf(text);
+  const json = type === undefined ? text : type.parse(text, systemNotation());
+  if (json === undefined) return undefined;
+  const value = parseLossless(json);
+  return value === undefined ? undefined : { is: 'value', value, text: json };
 }
 
 /** True if the value is edited as raw text rather than as JSON. */
 export function isEditedAsText(decision: Decision): boolean {
-  if (decision.kind === 'text' || decision.kind === 'type') return true;
+  if (decision.kind === 'text' || decision.kind === 'type' || inputTypeOf(decision) !== undefined) return true;
   const values = [decision.base, ...decision.cells].flatMap((cell) => (cell?.is === 'value' ? [cell.value] : []));
   return values.every((value) => typeof value === 'string');
 }
@@ -151,9 +170,14 @@ export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: Merge
   const kept = after.decisions.flatMap((decision) => {
     const answer = answers.get(decision.id);
     const choice = answer?.question === decisionFingerprint(decision) ? choiceOn(after, decision, answer) : undefined;
-    return choice === undefined ? [] : [[decision.id, choice] as const];
+    return choice === undefined || !isOffered(decision, choice) ? [] : [[decision.id, choice] as const];
   });
   return { choices: Object.fromEntries(kept), past: [], typing: null };
+}
+
+/** A stored "keep both" no longer applies if the field's kind does not offer it. */
+export function isOffered(decision: Decision, choice: Choice | undefined): boolean {
+  return choice?.take !== 'both' || bothOf(decision) !== undefined;
 }
 
 /** If the chosen version was rewritten under a new dot, finds it by its value in this decision. */

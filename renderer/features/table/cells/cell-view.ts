@@ -8,6 +8,7 @@ import { FormulaError } from '../../../../main/shared/formula/formula-error.ts';
 import { linksIn, type FieldLink } from '../../../../main/shared/links/field-links.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
 import type { LinkedRecords } from '../../columns/linked-records.svelte.ts';
+import { t as linkText } from '../../columns/messages.ts';
 import { valueOfField } from '../cell-edit.ts';
 import type { Column } from '../columns.ts';
 import { formatField, type TableRow } from '../rows.ts';
@@ -58,7 +59,7 @@ function isId(value: unknown): boolean {
 
 function linkView(text: string, record: ReturnType<Links['get']>): CellView {
   if (record === undefined) return { shape: 'text', text: '' };
-  if (record === null) return { shape: 'marked', text: t('linkGone'), reason: t('linkGoneReason') };
+  if (record === null) return { shape: 'marked', text: linkText('linkGone'), reason: t('linkGoneReason') };
   return { shape: 'link', text, record: { bucket: record.bucket, key: record.key } };
 }
 

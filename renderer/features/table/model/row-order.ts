@@ -1,12 +1,12 @@
 /** Sorts and groups the rows of a table. */
 import { amountOf } from '../../../../main/shared/fields/amounts.ts';
 import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
-import { kindOf } from '../../../../main/shared/fields/kinds.ts';
+import { plainText, kindOf } from '../../../../main/shared/fields/kinds.ts';
 import { emptyKind } from '../../../../main/shared/fields/kinds/empty.ts';
 import { numberKind } from '../../../../main/shared/fields/kinds/number.ts';
 import { compareNames } from '../../../ui/name-order.ts';
 import type { Column } from '../columns.ts';
-import { NAME_COLUMN, plainText, type TableRow } from '../rows.ts';
+import { NAME_COLUMN, type TableRow } from '../rows.ts';
 
 export type RowComparator = (a: TableRow, b: TableRow) => number;
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A whole record, shown once its folder's columns are known, so that no input is replaced while the user types. */
   import { onDestroy, untrack } from 'svelte';
+  import { declaredFields } from '../../../../../main/shared/fields/column-types.ts';
   import type { RecordField } from '../../../../../main/shared/fields/record.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import type { Entry } from '../../entry.svelte.ts';
@@ -19,6 +20,7 @@
   const app = getApp();
   const record = untrack(() => new DeclaredRecord(app, entry));
   onDestroy(() => record.close());
+  $effect(() => void (record.entry.declared = declaredFields(record.columns)));
 </script>
 
 {#if record.schema.isLoaded}

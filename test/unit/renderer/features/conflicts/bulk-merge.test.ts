@@ -38,6 +38,7 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
     get: (params: Params<'get'>) => at(params.key).get({ ...params, key: 'k' }),
     put: (params: Params<'put'>) => at(params.key).put({ ...params, key: 'k' }),
     delete: (params: Params<'delete'>) => at(params.key).delete({ ...params, key: 'k' }),
+    schema: () => Promise.resolve({ columns: [], views: [] }),
     conflicts: ({ after = '0' }: Params<'conflicts'>) => Promise.resolve(page(Number(after))),
   };
   const inbox = new Inbox({

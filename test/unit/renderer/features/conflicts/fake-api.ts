@@ -1,11 +1,19 @@
 /** A fake member with one key. As in the real one, a write replaces the versions that its context covers. */
-import type { Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
+import type {
+  ColumnSpec,
+  Params,
+  ReadResult,
+  Sibling,
+  TableSchema,
+  WriteResult,
+} from '../../../../../main/contract/index.ts';
 import type { WriteApi } from '../../../../../renderer/features/conflicts/model/saving.ts';
 import { reading, sibling } from './support.ts';
 import { withFallback } from '../../../../../main/engine/offline-fallback.ts';
 
 export class FakeApi implements WriteApi {
   read: ReadResult;
+  columns: readonly ColumnSpec[] = [];
   /** Errors for the next writes, thrown before they are applied. `undefined` lets a write succeed. */
   failures: ({ readonly code: string; readonly message: string } | undefined)[] = [];
   /** The number of upcoming writes that are applied but whose response is lost. */
@@ -30,6 +38,8 @@ export class FakeApi implements WriteApi {
       this.#versions.map(({ version }) => version.dot),
     );
   }
+
+  schema = (): Promise<TableSchema> => Promise.resolve({ columns: this.columns, views: [] });
 
   get = (params: Params<'get'>): Promise<ReadResult> =>
     params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));

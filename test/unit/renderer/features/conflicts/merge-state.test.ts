@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent } from '../../../../../main/contract/index.ts';
 import { FakeApi } from './fake-api.ts';
-import { json } from './support.ts';
+import { counts, json } from './support.ts';
 
 const { Merge } = await import('../../../../../renderer/features/conflicts/merge.svelte.ts');
 
@@ -202,6 +202,7 @@ test('a draft outlives the window until it is saved', async () => {
 test('MG-8 a draft survives the arrival of newer versions', async () => {
   const B = 'field["c"]';
   const api = new FakeApi([json('ada:1', { a: 2, c: 2 }), json('bo:1', { a: 3, c: 3 })], json('r:1', { a: 1, c: 1 }));
+  api.columns = counts('c');
   const first = setUp(new Map(), api);
   await first.merge.load();
   first.merge.choose(A, { take: 'edit', text: '7' });

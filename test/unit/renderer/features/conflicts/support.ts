@@ -1,5 +1,5 @@
 /** Builds read results for merge tests. */
-import type { ReadResult, Sibling } from '../../../../../main/contract/index.ts';
+import type { ColumnSpec, ReadResult, Sibling } from '../../../../../main/contract/index.ts';
 
 export function sibling(dot: string, value: string | null, over: Partial<Sibling> = {}): Sibling {
   const name = dot.split(':')[0] ?? '';
@@ -23,6 +23,10 @@ export function json(dot: string, value: unknown): Sibling {
 
 export function reading(siblings: readonly Sibling[], base?: Sibling): ReadResult {
   return { context: 'c0', siblings, replies: [], needed: 2, acks: 2, ...(base === undefined ? {} : { base }) };
+}
+
+export function counts(...fields: readonly string[]): readonly ColumnSpec[] {
+  return fields.map((field) => ({ field, label: field, kind: 'count' }));
 }
 
 const ACTORS = ['ada', 'bo', 'cy', 'di', 'ed', 'flo', 'gus', 'hal'];

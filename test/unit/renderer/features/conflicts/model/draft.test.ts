@@ -4,13 +4,14 @@ import { readDraft, restore, writeDraft } from '../../../../../../renderer/featu
 import { fingerprint } from '../../../../../../renderer/client/fingerprint.ts';
 import { mergeModel } from '../../../../../../renderer/features/conflicts/model/merge-model.ts';
 import { reduce, UNTOUCHED } from '../../../../../../renderer/features/conflicts/model/resolution.ts';
-import { jsonReading, textReading } from '../support.ts';
+import { counts, jsonReading, textReading } from '../support.ts';
 
 const model = mergeModel(
   jsonReading({ a: 1, b: 1 }, [
     { a: 2, b: 2 },
     { a: 3, b: 3 },
   ]),
+  counts('b'),
 );
 const [A = '', B = ''] = model.decisions.map(({ id }) => id);
 const one = reduce(UNTOUCHED, { type: 'choose', id: A, choice: { take: 'edit', text: 'é' } });
@@ -29,6 +30,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
       { a: 3, b: 3 },
       { a: 9, b: 1 },
     ]),
+    counts('b'),
   );
   assert.deepEqual(restore(draft, 'c1', later), {
     resolution: { choices: { [B]: two.choices[B] }, past: [], typing: null },
@@ -40,6 +42,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
       { a: 3, b: 3 },
       { a: 1, b: 3, c: 1 },
     ]),
+    counts('b'),
   );
   assert.deepEqual(restore(draft, 'c1', again).resolution.choices, { [A]: two.choices[A] }, 'the sum is another one');
   const same = mergeModel(
@@ -47,6 +50,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
       { a: 2, b: 2 },
       { a: 3, b: 9 },
     ]),
+    counts('b'),
   );
   assert.deepEqual(restore(draft, 'c1', same), {
     resolution: { choices: { [A]: two.choices[A] }, past: [], typing: null },

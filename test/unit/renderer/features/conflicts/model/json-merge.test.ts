@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/features/conflicts/model/merge-model.ts';
 import { outcomeOf } from '../../../../../../renderer/features/conflicts/model/outcome.ts';
 import { parseLossless } from '../../../../../../main/shared/merge/json-value.ts';
-import { jsonReading } from '../support.ts';
+import { counts, jsonReading } from '../support.ts';
 
 interface Example {
   readonly what: string;
@@ -153,7 +153,7 @@ test('LV-52 "keep both" merges the lines of a text field', () => {
 });
 
 test('the sum of the base and all changes is offered, never automatic', () => {
-  const [row] = mergeModel(jsonReading({ n: 10 }, [{ n: 12 }, { n: 7.5 }])).decisions;
+  const [row] = mergeModel(jsonReading({ n: 10 }, [{ n: 12 }, { n: 7.5 }]), counts('n')).decisions;
   assert.equal(row?.sum, 9.5);
   assert.equal(row?.verdict.state, 'choose');
 });

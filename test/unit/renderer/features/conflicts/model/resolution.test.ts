@@ -9,7 +9,7 @@ import {
   type Choice,
   type Resolution,
 } from '../../../../../../renderer/features/conflicts/model/resolution.ts';
-import { jsonReading } from '../support.ts';
+import { counts, jsonReading } from '../support.ts';
 
 const choose = (state: Resolution, id: string, choice: Choice): Resolution =>
   reduce(state, { type: 'choose', id, choice });
@@ -17,10 +17,11 @@ const valueOf = (outcome: Outcome): string | undefined =>
   outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : undefined;
 
 const model = mergeModel(
-  jsonReading({ n: 10, s: 'x', t: [1] }, [
-    { n: 12, s: 'y', t: [1, 2] },
-    { n: 9, s: 'z', t: [1, 3] },
+  jsonReading({ n: 10, s: 'x', t: null }, [
+    { n: 12, s: 'y', t: ['a', 'b'] },
+    { n: 9, s: 'z', t: ['a', 'c'] },
   ]),
+  counts('n'),
 );
 const [N, S, T] = model.decisions.map(({ id }) => id) as [string, string, string];
 
@@ -28,10 +29,10 @@ test('choices determine the result, and open decisions are reported', () => {
   let state = choose(UNTOUCHED, N, { take: 'sum' });
   assert.deepEqual(outcomeOf(model, state.choices), { ...outcomeOf(model, state.choices), ready: false, open: [S, T] });
   state = choose(choose(state, S, { take: 'edit', text: 'w' }), T, { take: 'both' });
-  assert.equal(valueOf(outcomeOf(model, state.choices)), '{"n":11,"s":"w","t":[1,2,3]}');
+  assert.equal(valueOf(outcomeOf(model, state.choices)), '{"n":11,"s":"w","t":["a","b","c"]}');
   assert.equal(
     valueOf(outcomeOf(model, choose(state, N, { take: 'sibling', dot: 'bo:1' }).choices)),
-    '{"n":9,"s":"w","t":[1,2,3]}',
+    '{"n":9,"s":"w","t":["a","b","c"]}',
   );
 });
 
@@ -53,11 +54,12 @@ test('undo goes back a step; typing is one step', () => {
 test('a newer read keeps the choices whose variants are unchanged', () => {
   const state = choose(choose(UNTOUCHED, N, { take: 'sum' }), S, { take: 'base' });
   const after = mergeModel(
-    jsonReading({ n: 10, s: 'x', t: [1] }, [
-      { n: 12, s: 'y', t: [1, 2] },
-      { n: 9, s: 'z', t: [1, 3] },
-      { n: 50, s: 'y', t: [1] },
+    jsonReading({ n: 10, s: 'x', t: null }, [
+      { n: 12, s: 'y', t: ['a', 'b'] },
+      { n: 9, s: 'z', t: ['a', 'c'] },
+      { n: 50, s: 'y', t: null },
     ]),
+    counts('n'),
   );
   assert.deepEqual(carryOver(model, after, state).choices, { [S]: { take: 'base' } });
 });

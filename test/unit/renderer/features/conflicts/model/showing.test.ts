@@ -2,20 +2,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/hex-dump.ts';
+import { fieldLabels } from '../../../../../../renderer/features/columns/field-labels.ts';
 import { clockEvidence } from '../../../../../../renderer/features/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/features/conflicts/model/column-names.ts';
 import { choicesForColumn } from '../../../../../../renderer/features/conflicts/model/resolution.ts';
 import { mergeModel } from '../../../../../../renderer/features/conflicts/model/merge-model.ts';
 import { variantsOf } from '../../../../../../renderer/features/conflicts/model/variants.ts';
 import { summarizeConflict } from '../../../../../../renderer/features/conflicts/model/conflict-summary.ts';
-import { isClockOff, clockOffsetText } from '../../../../../../renderer/features/conflicts/labels.ts';
+import { isClockOff, clockOffsetText, questionText } from '../../../../../../renderer/features/conflicts/labels.ts';
 import type { Merge } from '../../../../../../renderer/features/conflicts/merge.svelte.ts';
 import {
   mergeKeys,
   DigitReader,
   type MergeNavigation,
 } from '../../../../../../renderer/features/conflicts/merge-keys.ts';
-import { jsonReading } from '../support.ts';
+import { counts, jsonReading } from '../support.ts';
 
 const author = (at: string) => ({ dot: 'a:1', memberId: 'a', device: 'Desk', person: 'Ada', at });
 const NOON = '2026-11-20T12:00:00.000Z';
@@ -62,9 +63,14 @@ test('MG-13 the conflict list counts automatic merges separately', () => {
       { n: 5, room: 'b', owner: 'x' },
       { n: 6, room: 'a', owner: 'y' },
     ]),
+    [],
   );
-  assert.deepEqual([look.questions, look.settled, look.plan], [1, 2, null]);
-  assert.deepEqual(look.questionTexts, ['n: 5 or 6']);
+  assert.deepEqual([look.settled, look.plan], [2, null]);
+  const labels = fieldLabels(() => [], { get: () => undefined });
+  assert.deepEqual(
+    look.questions.map((decision) => questionText(decision, labels)),
+    ['n: 5 or 6'],
+  );
 });
 
 test('a negative sum is not offered if no version is negative', () => {
@@ -72,12 +78,13 @@ test('a negative sum is not offered if no version is negative', () => {
     [5, 7],
     [13, 14],
   ].map(
-    (counts) =>
+    (amounts) =>
       mergeModel(
         jsonReading(
           { n: 15 },
-          counts.map((n) => ({ n })),
+          amounts.map((n) => ({ n })),
         ),
+        counts('n'),
       ).decisions[0]?.sum,
   );
   assert.deepEqual([less, more], [undefined, 12]);
