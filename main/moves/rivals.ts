@@ -28,7 +28,9 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
-  await writeLog(ports, log, { moves, lost: lineage.lost }, read.context);
+  // This device's copy of the key may lack a departure that another device has recorded as lost.
+  const lost = [...new Set([...stored.lost, ...lineage.lost])].sort();
+  await writeLog(ports, log, { moves, lost }, read.context);
   return true;
 }
 

@@ -5,7 +5,7 @@ import { overwriteFromBackup } from '../../../../main/backup/overwrite.ts';
 import { BulkAccess } from '../../../../main/engine/offline-fallback.ts';
 import { Lineage } from '../../../../main/moves/lineage.ts';
 import { departureMark, logOf } from '../../../../main/moves/marks.ts';
-import { readLog } from '../../../../main/moves/move-log.ts';
+import { readLog, writeLog } from '../../../../main/moves/move-log.ts';
 import { movePortsOf } from '../../../../main/moves/reads.ts';
 import { MOVES_BUCKET } from '../../../../p2p/index.ts';
 import { soon } from '../../../cluster/member-harness.ts';
@@ -77,6 +77,15 @@ test('MV-41 a key whose log was overwritten by an earlier release can be counted
   assert.equal(new Lineage(departureMark({ id: 'still-arriving' }), healed).isComplete, false);
   await team.move('tools-4/', 'tools/');
   assert.equal(await take('tools/Drill'), 5);
+});
+
+test('MV-41 joining a log keeps a lost move whose departure this device has not seen', async () => {
+  await team.put('nails/Box', '{"n":10}');
+  await team.move('nails/', 'nails-2/');
+  const [ports, log] = [movePortsOf(engine), logOf(nameOf('nails/Box'))];
+  await writeLog(ports, log, { moves: [], lost: ['unseen'] }, '');
+  await soon(async () => assert.equal((await unjoinedLogs()).length, 0));
+  assert.deepEqual((await readLog(ports, log)).lost, ['unseen']);
 });
 
 async function unjoinedLogs(): Promise<readonly unknown[]> {
