@@ -2,8 +2,10 @@
  * Routes ignore parameters that they do not take. This module refuses the exceptions: ignoring them would change more
  * data than the client asked for.
  */
+import type { IncomingMessage } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CallName } from '../../contract/index.ts';
+import { discard, readBody, readStart } from './exchange.ts';
 import type { Route } from './router.ts';
 
 /** Operations that change many keys without a list of those keys in the request. */
@@ -45,7 +47,7 @@ export function refuseIgnored(
     const text = textOf(value);
     const narrows =
       folded(name) === 'dryrun'
-        ? !['false', '0', 'null'].includes(text)
+        ? !['false', '0', 'null'].includes(text.toLowerCase())
         : BULK.has(id) && SELECTING.test(folded(name)) && text !== '' && value !== null;
     if (!narrows || (Object.hasOwn(obeyed, name) && textOf(obeyed[name]) === text)) continue;
     const known = Object.keys(query).find((other) => folded(other) === folded(name));
@@ -67,8 +69,24 @@ export function undeclared(
   return [...query].filter(([name]) => operation.query?.[name] === undefined);
 }
 
+/**
+ * Reads the fields of a body that the route does not use. A body over `bytesMax` is ignored.
+ * @throws ApiError `VALUE_TOO_LARGE` for such a body in a bulk operation, where it may be a list of keys.
+ */
+export async function unusedFields(
+  { operation }: Pick<Route, 'operation'>,
+  request: IncomingMessage,
+  bytesMax: number,
+): Promise<Iterable<readonly [string, unknown]>> {
+  if (BULK.has(operation.id)) return fieldsOf(await readBody(request, bytesMax, 'body'));
+  const body = await readStart(request, bytesMax);
+  if (Buffer.isBuffer(body)) return fieldsOf(body);
+  discard(request);
+  return [];
+}
+
 /** The fields of a JSON object or a form. Any other body has none. */
-export function fieldsOf(body: Buffer): Iterable<readonly [string, unknown]> {
+function fieldsOf(body: Buffer): Iterable<readonly [string, unknown]> {
   const text = body.toString();
   try {
     return Object.entries(JSON.parse(text) ?? {});

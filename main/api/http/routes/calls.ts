@@ -2,8 +2,8 @@
 import type { CallName } from '../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { readBody, readJsonObject, sendJson } from '../exchange.ts';
-import { fieldsOf, refuseIgnored, undeclared } from '../narrowing.ts';
+import { readJsonObject, sendJson } from '../exchange.ts';
+import { refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -40,7 +40,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       const params = { ...given, ...pathParams };
       refuseIgnored(route, undeclared(route, query), params);
       if (!hasBody && method !== 'GET')
-        refuseIgnored(route, fieldsOf(await readBody(request, JSON_BYTES_MAX, 'body')), params);
+        refuseIgnored(route, await unusedFields(route, request, JSON_BYTES_MAX), params);
       const result = await dispatch.call(name, params);
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },

@@ -77,8 +77,17 @@ test('CL-196 harmless unknown parameters are ignored', async () => {
     ['PUT /buckets/b/local?prefix=p', '{"prefix": "p", "isKept": false}'],
     ['POST /ids?dryRun=true', '{"ids": []}'],
     ['DELETE /trash?bucket=other&force=true', 'null'],
+    ['DELETE /trash?bucket=other&dry_run=False', ''],
   ] as const) {
     const answer = await send(request, body);
     assert.equal(answer.status, 200, `${request}: ${answer.text}`);
   }
+});
+
+test('CL-196 a large unused body is refused only where it could select keys', async () => {
+  const body = JSON.stringify({ keys: Array.from({ length: 20_000 }, (_, index) => String(index)) });
+  const before = await state();
+  assert.equal((await send('DELETE /trash', body)).status, 413);
+  assert.deepEqual(await state(), before);
+  assert.equal((await send('POST /jobs/none/stop', body)).status, (await send('POST /jobs/none/stop')).status);
 });
