@@ -27,6 +27,13 @@ const HARMLESS: ReadonlySet<string> = new Set<keyof typeof OPTIONS>([
   'bring-back',
 ]);
 
+/** Options that cannot limit these commands, although they could limit others. */
+const HARMLESS_FOR: Readonly<Partial<Record<CommandName, readonly string[]>>> = {
+  admit: ['name', 'person'],
+  export: ['deleted'],
+  invite: ['name', 'person'],
+};
+
 const always = (): boolean => true;
 const hasWords = (count: number) => (call: Invocation) => call.words.length >= count;
 const hasOption = (option: keyof typeof OPTIONS) => (call: Invocation) => call.given.includes(option);
@@ -60,9 +67,9 @@ const IS_BULK: Readonly<Partial<Record<CommandName, (call: Invocation) => boolea
 export function checkStrayOptions(name: CommandName, call: Invocation): void {
   const stray = call.given.filter((option) => !optionsOf(name).some((known) => known === option));
   const isBulk = IS_BULK[name]?.(call) ?? false;
-  const narrowing = stray.find(
-    (option) => option === 'dry-run' || (isBulk && !HARMLESS.has(option) && !repeatsWord(name, call, option)),
-  );
+  const isHarmless = (option: string): boolean =>
+    HARMLESS.has(option) || HARMLESS_FOR[name]?.includes(option) === true || repeatsWord(name, call, option);
+  const narrowing = stray.find((option) => option === 'dry-run' || (isBulk && !isHarmless(option)));
   if (narrowing !== undefined) throw new CliError(1, `"${name}" has no --${narrowing}; nothing was done`);
   for (const option of stray) call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(name, option)}`);
 }

@@ -132,6 +132,8 @@ test('CL-189 the Trash commands obey --bucket and --key, and harmless options st
         ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', 'has no --w'],
         ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch', ''],
         ['del-all notes a --bucket notes', 'POST /v1/deletions', 'has no --bucket'],
+        ['invite --json --name Laptop', 'POST /v1/invites', 'has no --name'],
+        ['export --deleted', 'GET /v1/export', 'has no --deleted'],
         ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', 'has no --yes'],
       ] as const) {
         asked.length = 0;
