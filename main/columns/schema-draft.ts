@@ -89,7 +89,8 @@ export class SchemaDraft {
     for (const name of changed) {
       const value = after.get(name) ?? null;
       const hasChoices = list === 'column' && name === 'choices';
-      const isInferred = (name === 'label' && value === id) || (name === 'kind' && INFERRED.has(value));
+      const isInferred =
+        (name === 'label' && value === id) || (name === 'kind' && INFERRED.has(value)) || name === 'inferredKind';
       this.#write([list, id, 'property', name], hasChoices && value ? [] : value, old === undefined && isInferred);
       if (hasChoices) this.#writeChoices(id, choicesOf(old), choicesOf(item));
     }

@@ -41,6 +41,7 @@ const choices = v.pipe(list(name, CHOICES_MAX), distinct(String));
 export const COLUMN_PROPERTIES = {
   label: name,
   kind: v.picklist([...STORED_KINDS, 'formula']),
+  inferredKind: v.picklist([...STORED_KINDS, 'formula']),
   hidden: v.boolean(),
   deleted: v.boolean(),
   decimals: integer(0, 20),

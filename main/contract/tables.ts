@@ -35,6 +35,8 @@ export interface ColumnSpec {
   readonly field: string;
   readonly label: string;
   readonly kind: DeclaredKind;
+  /** The kind that an import inferred. While it equals `kind`, nobody has chosen the kind, and it binds no later file. */
+  readonly inferredKind?: DeclaredKind;
   /** The table omits the column. The record's form and exports include it. */
   readonly hidden?: boolean;
   /** Table, form and spreadsheets omit the column, even if records still have the field. */

@@ -52,11 +52,16 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
   return recordIn(changed) === undefined ? undefined : changed;
 }
 
+/** Whether the column is read by a declaration that the folder had before the import. */
+function isDeclared({ isMatched, spec }: Column): boolean {
+  return isMatched === true && spec !== undefined;
+}
+
 /** Tries the exact heading first, because a field name may have surrounding spaces. */
 function valueIn(members: ReadonlyMap<string, SourceNode>, column: Column): SourceNode | undefined {
-  const { heading, name, spec, isMatched } = column;
+  const { heading, name, field = name, spec, isMatched } = column;
   // A declared field differs from the heading if the heading is its label, or another column's field.
-  if (spec !== undefined && (isMatched === true || spec.field !== spec.label)) return members.get(spec.field);
+  if (isMatched === true || spec?.field !== spec?.label) return members.get(field);
   return (heading === undefined ? undefined : members.get(heading)) ?? members.get(name);
 }
 
@@ -66,6 +71,7 @@ export function withFieldNamesOf(text: string, columns: readonly Column[]): read
   const members = object && membersOf(object);
   return columns.map((column) =>
     column.spec === undefined &&
+    column.isMatched !== true &&
     column.field !== undefined &&
     members?.has(column.field) === false &&
     members.has(column.name)
@@ -135,8 +141,7 @@ export function columnsKeptAsText(
 ): readonly Column[] {
   return columns.filter((column) => {
     const cell = cells[column.index];
-    if (column.isMatched !== true || column.kind !== 'number' || typeof valueOf(cell, column) !== 'string')
-      return false;
+    if (!isDeclared(column) || column.kind !== 'number' || typeof valueOf(cell, column) !== 'string') return false;
     return storedCell(after, column) === cell && (before === undefined || storedCell(before, column) !== cell);
   });
 }
@@ -225,7 +230,7 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
 /** Keeps the type of the replaced value: a string stays a string even in a column of numbers, unless that is declared. */
 function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
-  if (!columnKindNamed(column.kind).isString) return column.isMatched === true ? valueOf(cell, column) : cell;
+  if (!columnKindNamed(column.kind).isString) return isDeclared(column) ? valueOf(cell, column) : cell;
   return timestampLike(node.text, cell, column) ?? valueOf(cell, column);
 }
 
@@ -269,7 +274,8 @@ function numberLike(stored: number, cell: string, column: Column): string {
         : t.phrase('ambiguousNumber', { ...values, first: String(amount.value), second: String(other.value) });
     throw new ApiError('BAD_REQUEST', message);
   }
-  if (amount?.isExact !== true || (column.isStrict === true && !BARE_NUMBER.test(text))) return jsonOf(cell, column);
+  const digits = column.spec?.kind === 'number' ? text.replace(/%$/, '') : text;
+  if (amount?.isExact !== true || (column.isStrict === true && !BARE_NUMBER.test(digits))) return jsonOf(cell, column);
   return withDecimals(amount.value, spelledDecimals(text, column));
 }
 

@@ -22,7 +22,7 @@ export interface Column extends CellNotation {
   /** The name for a new field. Default: `name`. */
   readonly field?: string;
   readonly kind: ColumnKindName;
-  /** The declaration that the column has, or that the import gives it. */
+  /** The declaration by which the cells are read: the column's own, or the one that the import gives it. */
   readonly spec?: ColumnSpec;
   /** The heading names a column that the folder has declared, so `field` is certain. */
   readonly isMatched?: true;

@@ -37,7 +37,8 @@ function changeColumn(columns: readonly ColumnSpec[], change: ColumnChange): [re
       choices && change.seenChoices
         ? { ...change.set, choices: rebaseChoices(choices, change.seenChoices, old.choices ?? []) }
         : change.set;
-    const changed = assign(defaults, old, set);
+    // Setting a kind chooses it.
+    const changed = assign(defaults, old, 'kind' in set ? { inferredKind: null, ...set } : set);
     const reverse = difference(changed, old);
     if (Object.keys(reverse).length === 0) return [columns, []];
     const seen = 'choices' in reverse && { seenChoices: changed.choices ?? [] };

@@ -1,7 +1,7 @@
 /**
  * Decides how an import reads each column, and which columns it declares.
  *
- *     the heading matches a declared column    read by the declared kind
+ *     the heading matches a declared column    read by the declared kind, unless it is inferred and the cells differ
  *     the records have the field already       read by its cells, and left undeclared
  *     all cells are empty                      left undeclared, so that a later file decides the kind
  *     otherwise                                read by a proposed kind, and declared
@@ -16,9 +16,9 @@ import { cellToText, isEmpty, type Cell } from '../../shared/fields/cell.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
-import { choicesIn, readingKind } from './declared-cells.ts';
+import { choicesIn, isExactNumber, readingKind } from './declared-cells.ts';
 import { matchHeadings } from './headings.ts';
-import { amountsIn, numberProposal, proposeKind, withChoices, type Proposal } from './proposals.ts';
+import { amountsIn, asInferred, numberProposal, proposeKind, withChoices, type Proposal } from './proposals.ts';
 
 export interface Folder {
   readonly declared: readonly ColumnSpec[];
@@ -93,6 +93,15 @@ interface Source extends PlanOptions {
 }
 
 function matchedColumn(source: Source, declared: ColumnSpec): Column {
+  const { inferredKind, ...confirmed } = declared;
+  if (inferredKind !== declared.kind || declared.deleted === true) return declaredColumn(source, declared);
+  if (source.choices.get(source.column.index)?.kind !== undefined) return declaredColumn(source, confirmed);
+  return fitsKind(source, declared)
+    ? declaredColumn(source, declared)
+    : { ...source.column, field: declared.field, isMatched: true };
+}
+
+function declaredColumn(source: Source, declared: ColumnSpec): Column {
   const { isEitherDate, ...column } = source.column;
   const { kind = declared.kind, folder } = source.choices.get(column.index) ?? {};
   const isSame = kind === declared.kind && (folder ?? declared.folder) === declared.folder;
@@ -108,6 +117,14 @@ function matchedColumn(source: Source, declared: ColumnSpec): Column {
     isMatched: true,
     ...(isKept && (spec.kind === 'number' || spec.kind === 'count') && { isStrict: true }),
   };
+}
+
+/** Whether the cells have the column's kind. Its decimals make a number of `4.10`, which alone would be text. */
+function fitsKind({ column, cells }: Source, spec: ColumnSpec): boolean {
+  if (cells.length === 0 || column.kind === readingKind(spec.kind)) return true;
+  if (spec.kind !== 'number' || spec.decimals === undefined) return false;
+  const mark = column.decimalMark ?? decimalMarkBy(spec, cells);
+  return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
 }
 
 /** @param field `undefined` leaves the column undeclared. */
@@ -127,7 +144,7 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   const proposal = chosen === undefined ? proposeKind(column, cells, format) : chosenKind(source, chosen);
   // The other records may have values that the file lacks.
   const kind = isExisting && chosen === undefined && proposal.kind === 'choice' ? { kind: 'text' as const } : proposal;
-  const spec = { field, label: column.field ?? column.name, ...kind };
+  const spec = { field, label: column.field ?? column.name, ...(chosen === undefined ? asInferred(kind) : kind) };
   return { ...column, decimalMark: column.decimalMark ?? decimalMarkBy(spec, cells), field, spec };
 }
 

@@ -19,6 +19,7 @@ export interface Amounts extends AmountFormat {
 }
 
 const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
+const INFERRED_KINDS: ReadonlySet<string> = new Set(['text', 'number', 'date', 'boolean', 'choice']);
 const DECIMALS_MAX = 15;
 const PROPOSED_CHOICES_MAX = 12;
 const CHOICE_CHARS_MAX = 40;
@@ -63,6 +64,11 @@ export function proposeKind(column: Column, cells: readonly Cell[], format: Amou
   }
   const choices = kind === 'text' && isEitherDate !== true ? repeatedWords(cells) : undefined;
   return choices === undefined ? { kind } : { kind: 'choice', choices };
+}
+
+/** Marks a kind that nobody chose. Other kinds rest on more than the cells' spelling, such as a currency. */
+export function asInferred(proposal: Proposal): Proposal {
+  return INFERRED_KINDS.has(proposal.kind) ? { ...proposal, inferredKind: proposal.kind } : proposal;
 }
 
 export function numberProposal(

@@ -1,4 +1,5 @@
 /** Turns a database into declared columns and JSON records. */
+import { asInferred } from '../../../sheets/columns/proposals.ts';
 import { COLUMNS_MAX, NAME_CHARS_MAX } from '../../../columns/validation.ts';
 import type { ColumnSpec } from '../../../contract/index.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
@@ -59,7 +60,8 @@ function columnOf(name: string, database: Database, workspace: Workspace): Colum
       valueOf: (row, record) => (cellOf(row) === '' ? undefined : linksOf(cellOf(row), targetsOf(row, record))),
     };
   const { proposal, valueOf } = typedColumn(name, types.get(name), rows.map(cellOf).filter(Boolean));
-  return { spec: { ...named, ...proposal }, valueOf: (row) => (cellOf(row) === '' ? undefined : valueOf(cellOf(row))) };
+  const spec = { ...named, ...(types.has(name) ? proposal : asInferred(proposal)) };
+  return { spec, valueOf: (row) => (cellOf(row) === '' ? undefined : valueOf(cellOf(row))) };
 }
 
 /** Files and related rows are Markdown links, which backlinks and moves know. */

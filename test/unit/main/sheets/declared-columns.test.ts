@@ -14,7 +14,8 @@ const member = await loneMember();
 const take = (bucket: string, file: string | Buffer, options: Partial<SheetImport> = {}) =>
   importSheet(member.engine(), Buffer.from(file), { bucket, contentType: 'text/csv', dryRun: false, ...options });
 const columnsOf = async (bucket: string) => (await member.call('columns', { bucket })).columns;
-const kindsOf = async (bucket: string) => (await columnsOf(bucket)).map(({ field: _, label: __, ...kind }) => kind);
+const kindsOf = async (bucket: string) =>
+  (await columnsOf(bucket)).map(({ field: _, label: __, inferredKind: ___, ...kind }) => kind);
 const declare = (bucket: string, columns: readonly Partial<ColumnSpec>[]) =>
   member.call('setColumns', { bucket, columns });
 const idOf = async (bucket: string, key: string) => (await member.call('recordIds', { bucket, keys: [key] })).ids[0];
@@ -50,8 +51,8 @@ test('SH-21 12.50 is a number with two decimals, and a number cell in Excel', as
   assert.deepEqual(columns[1], { name: 'price', kind: 'number' });
   assert.deepEqual(await recordOf('prices', 'saw'), { item: 'saw', price: 12.5 });
   assert.deepEqual(await columnsOf('prices'), [
-    { field: 'item', label: 'item', kind: 'text' },
-    { field: 'price', label: 'price', kind: 'number', decimals: 2 },
+    { field: 'item', label: 'item', kind: 'text', inferredKind: 'text' },
+    { field: 'price', label: 'price', kind: 'number', decimals: 2, inferredKind: 'number' },
   ]);
   assert.equal((await csvOf('prices'))[2], 'saw,saw,12.50');
   const parts = unzipSync(await fileOf('prices', 'xlsx'));
@@ -242,6 +243,7 @@ const textOf = async (bucket: string, key: string) => (await member.call('get', 
 
 test('SH-25 a declared number column keeps a unit, a sign or a zero as text, with a warning', async () => {
   const codes = ['12 PCS', '1.10', '+4930123', '(030)', '10%', '12E3', '007', '192.168.100.200'];
+  await declare('codes', [{ field: 'name' }, { field: 'part', kind: 'number' }]);
   await take('codes', 'name,part\na,123\n');
   await declare('counted codes', [{ field: 'name' }, { field: 'part', kind: 'count' }]);
   const cells = [...codes, '-4.5', '1e-7'];
@@ -283,4 +285,41 @@ test('SH-13 a count that equals an earlier one is skipped with a warning that ha
   assert.deepEqual([written, warnings.map(({ row, code }) => [row, code])], [0, [[2, 'COUNT_KEPT']]]);
   assert.match(warnings[0]?.message ?? '', /"n" stays 95.* 98/);
   assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
+});
+
+test('SH-33 a kind that an import inferred does not bind a later file', async () => {
+  await take('inferred', 'name,qty,share,zip,state\na,n/a,0.5,12345,new\nb,5,0.25,54321,new\n');
+  const relabel = [{ column: 'qty', set: { label: 'Quantity' } }];
+  const { columns } = await member.call('changeSchema', { bucket: 'inferred', changes: relabel });
+  const report = await take('inferred', 'name,Quantity,share,zip\na,3,40%,12345\nc,7,,01234\nd,8,,99999\n');
+  assert.deepEqual([report.warnings, report.declared, await columnsOf('inferred')], [[], undefined, columns]);
+  assert.deepEqual(await recordOf('inferred', 'a'), { name: 'a', qty: '3', share: 0.4, zip: 12345, state: 'new' });
+  assert.deepEqual(await recordOf('inferred', 'd'), { name: 'd', qty: 8, share: '', zip: '99999' });
+  assert.equal((await recordOf('inferred', 'c'))['qty'], 7);
+  await assertRoundTrips('inferred');
+});
+
+test('SH-33 a kind binds once somebody chooses it, in a preview, in the table or in a list of columns', async () => {
+  const change = (bucket: string, kind: string) =>
+    member.call('changeSchema', { bucket, changes: [{ column: 'qty', set: { kind } }] });
+  const ways: Record<string, (bucket: string) => Promise<unknown>> = {
+    preview: (bucket) => take(bucket, 'name,qty\nb,6\n', { choices: new Map([['qty', { kind: 'text' }]]) }),
+    table: (bucket) => change(bucket, 'number').then(() => change(bucket, 'text')),
+    list: (bucket) => declare(bucket, [{ field: 'name' }, { field: 'qty' }]),
+    // An earlier release keeps the property that it does not know.
+    'earlier release': (bucket) => declare(bucket, [{ field: 'name' }, { field: 'qty', inferredKind: 'number' }]),
+  };
+  for (const [bucket, choose] of Object.entries(ways)) {
+    await take(bucket, 'name,qty\na,n/a\n');
+    await choose(bucket);
+    await take(bucket, 'name,qty\nc,7\n');
+    assert.equal((await recordOf(bucket, 'c'))['qty'], '7', bucket);
+  }
+});
+
+test('SH-33 a percentage replaces a number as a number, also in a column that 0.3.0 declared, but not a count', async () => {
+  await declare('shares', [{ field: 'name' }, { field: 'share', kind: 'number' }, { field: 'n', kind: 'count' }]);
+  await take('shares', 'name,share,n\na,0.5,3\n');
+  await take('shares', 'name,share,n\na,40%,40%\n');
+  assert.deepEqual(await recordOf('shares', 'a'), { name: 'a', share: 0.4, n: '40%' });
 });

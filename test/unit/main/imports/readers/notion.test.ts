@@ -168,6 +168,6 @@ test('IM-53 a database that a spreadsheet saved again has the same columns and r
   assert.deepEqual(keys, ['A.md', 'Säge']);
   assert.deepEqual(tables.get('b'), [
     { field: 'Name', label: 'Name', kind: 'text', hidden: true },
-    { field: 'Hours', label: 'Hours', kind: 'number' },
+    { field: 'Hours', label: 'Hours', kind: 'number', inferredKind: 'number' },
   ]);
 });
