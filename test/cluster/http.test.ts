@@ -253,7 +253,8 @@ describe('guard', () => {
     }
   });
   test('only the page and healthz need no token', async () => {
-    assert.equal((await ask(member.port, 'GET', '/healthz')).status, 200);
+    for (const path of ['/healthz', '/healthz/', '/healthz/live'])
+      assert.equal((await ask(member.port, 'GET', path)).status, 200, path);
     const page = await ask(member.port, 'GET', '/');
     assert.ok(page.status === 200 || /npm run build/.test(page.text));
     for (const path of [

@@ -100,8 +100,9 @@ async function serve(
   const [first = ''] = exchange.segments;
   if (first !== 'v1' && first !== 'metrics') {
     if (method !== 'GET' && method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
-    // These two routes need no token.
-    if (first === 'healthz' || first === LINKS_DIR) return route(routes, exchange);
+    // These two routes need no token. Health checks may use any path below `/healthz`.
+    if (first === 'healthz') return route(routes, { ...exchange, segments: [first] });
+    if (first === LINKS_DIR) return route(routes, exchange);
     return serveFile(exchange.segments, response);
   }
   guard.checkToken(request);
