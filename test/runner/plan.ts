@@ -28,6 +28,7 @@ export const SLOW: readonly string[] = [
   'test/sim/mutants.test.ts',
   'test/sim/sim.test.ts',
   'test/cluster/lan.test.ts',
+  'test/cluster/released-answers.test.ts',
   'test/cluster/departures.test.ts',
   'test/cluster/ring-change.test.ts',
   'test/cluster/copies.test.ts',

@@ -1,0 +1,252 @@
+/** Plays a script against real members and the command line of one release, and collects the normalized answers. */
+import { fork, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { get, type IncomingMessage } from 'node:http';
+import { dirname, join, resolve } from 'node:path';
+import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
+import type { CommandRequest, CommandResult } from './command-host.ts';
+import { CELL_GAP } from './compare.ts';
+import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';
+import type { Script, Step } from './script.ts';
+
+export type Answers = Record<string, Json>;
+
+const FIXTURES = join(import.meta.dirname, '../fixtures');
+/** These headers describe the connection, or are the same in every response. `all-headers` records them. */
+const USUAL_HEADERS =
+  /^(?:date|connection|keep-alive|content-length|transfer-encoding|cache-control|content-security-policy|cross-origin-.*|referrer-policy|x-content-type-options|x-frame-options|permissions-policy)$/;
+
+/** The code under test. */
+export class Product {
+  readonly launcher: string;
+  readonly #host: ChildProcess;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  /** @param root The folder that contains `main`. */
+  constructor(root: string, launcher = join(root, 'main/ringleaf.js')) {
+    // Members and commands inherit these. They decide code pages, currencies and local times.
+    Object.assign(process.env, { TZ: 'UTC', LC_ALL: 'en_US.UTF-8' });
+    this.launcher = launcher;
+    this.#host = fork(join(import.meta.dirname, 'command-host.ts'), [join(root, 'main/cli/index.ts')], {
+      serialization: 'advanced',
+      execArgv: [],
+    });
+  }
+
+  command(request: CommandRequest): Promise<CommandResult> {
+    const result = this.#queue.then(
+      () =>
+        new Promise<CommandResult>((resolve, reject) => {
+          const fail = (): void => reject(new Error(`"ringleaf ${request.argv.join(' ')}" ended its process`));
+          this.#host.once('exit', fail).once('message', (message: CommandResult) => {
+            this.#host.off('exit', fail);
+            resolve(message);
+          });
+          this.#host.send(request);
+        }),
+    );
+    this.#queue = result;
+    return result;
+  }
+
+  close(): void {
+    this.#host.kill();
+  }
+}
+
+export async function play(product: Product, script: Script): Promise<Answers> {
+  const player = new Player(product, await realpath(await temporaryDir()));
+  const answers: Answers = {};
+  try {
+    for (const step of script.steps) {
+      const answer = await player.run(step).catch((cause: unknown) => {
+        throw new Error(`${script.name} › ${step.name}`, { cause });
+      });
+      if (answer !== undefined) answers[step.name] = answer;
+    }
+    return answers;
+  } finally {
+    await player.close();
+  }
+}
+
+interface Outcome {
+  /** The status or exit code. */
+  readonly code: Record<string, number>;
+  readonly rest: Record<string, Json>;
+  /** The body or standard output. */
+  readonly bytes: Uint8Array;
+}
+
+class Player {
+  readonly #product: Product;
+  readonly #dir: string;
+  readonly #members = new Map<string, RunningMember>();
+  readonly #variables = new Map<string, string>();
+  readonly #known = new Map<string, string>();
+  #current = '';
+  #events = '';
+
+  constructor(product: Product, dir: string) {
+    this.#product = product;
+    this.#dir = dir;
+    this.#variables.set('dir', dir).set('fixtures', FIXTURES);
+    this.#known.set(dir, '<dir>').set(FIXTURES, '<fixtures>');
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#members.values()].map((member) => member.kill()));
+    await removeDir(this.#dir);
+  }
+
+  /** Returns `undefined` for a step that only prepares others. */
+  async run(step: Step): Promise<Json | undefined> {
+    const [verb = '', ...words] = step.words.map((word) => this.#expand(word));
+    const [first = '', ...others] = words;
+    if (verb === 'start') await this.#start(first, others);
+    else if (verb === 'on') this.#current = first;
+    else if (verb === 'stop') await this.#members.get(first)?.stop();
+    else if (verb === 'write') await this.#write(first, await this.#bytes(others[0]));
+    else if (verb === 'now') await this.#now(first);
+    else if (verb === 'watch') await this.#watch(first);
+    else return this.#observe(verb, words, step.modifiers);
+    return undefined;
+  }
+
+  async #observe(verb: string, words: readonly string[], modifiers: readonly string[]): Promise<Json | undefined> {
+    const given = (name: string): string[] =>
+      modifiers.flatMap((one) => (one.startsWith(`${name}:`) ? this.#expand(one.slice(name.length + 1)) : []));
+    const [[summary], [stdin], [file]] = [given('only'), given('stdin'), given('save')];
+    const perform = async (): Promise<Outcome> => {
+      if (verb === 'ringleaf') return this.#command(words, await this.#bytes(stdin));
+      if (verb === 'events') return contents(Buffer.from(this.#events));
+      if (verb === 'read')
+        return contents(await readFile(join(this.#dir, words[0] ?? '')).catch(() => Buffer.from('no file')));
+      return this.#request(verb, words, modifiers.includes('all-headers'));
+    };
+    let outcome = await perform();
+    for (const pattern of given('until'))
+      await until(`the answer matches ${pattern}`, async () => {
+        if (new RegExp(pattern, 's').test(Buffer.from(outcome.bytes).toString())) return true;
+        outcome = await perform();
+        return false;
+      }).catch((cause: unknown) => {
+        throw new Error(`the last answer was ${JSON.stringify(outcome.rest)}`, { cause });
+      });
+    const { code, rest, bytes } = outcome;
+    if (file !== undefined) await this.#write(file, bytes);
+    for (const capture of given('set')) {
+      const [name = '', path = ''] = capture.split('=');
+      this.#variables.set(name, valueAt(rest, path));
+    }
+    for (const capture of given('random')) this.#known.set(valueAt(rest, capture), `<${capture.split('.').at(-1)}>`);
+    if (modifiers.includes('unrecorded')) return undefined;
+    const output = verb === 'ringleaf' ? 'stdout' : 'body';
+    const summarized = summary === undefined ? rest : { ...rest, [output]: summaryOf(summary, bytes) };
+    const random = { known: this.#known, fields: given('any').flatMap((names) => names.split(',')) };
+    return { ...code, ...(normalize(summarized, random) as Answers) };
+  }
+
+  #expand(word: string): string {
+    return word.replaceAll(/\$\{([\w.]+)\}/g, (_, name: string) => this.#variables.get(name) ?? `unset-${name}`);
+  }
+
+  /** `@FILE` is a file's content, `bytes:N` a pattern of that length, and `ENCODING:TEXT` the encoded text. */
+  async #bytes(word = ''): Promise<Uint8Array> {
+    if (word.startsWith('@')) return readFile(resolve(this.#dir, word.slice(1)));
+    const [, form, text = word] = /^(bytes|hex|latin1|utf16le):(.*)$/s.exec(word) ?? [];
+    if (form !== 'bytes') return Buffer.from(text, form as BufferEncoding | undefined);
+    return Uint8Array.from({ length: Number(text) }, (_, at) => Math.imul(at, at + 7) >>> 11);
+  }
+
+  get #member(): RunningMember {
+    const member = this.#members.get(this.#current);
+    if (member === undefined) throw new Error(`the script has not started "${this.#current}"`);
+    return member;
+  }
+
+  async #start(name: string, args: readonly string[]): Promise<void> {
+    const member = await startMember(join(this.#dir, name), name, args, this.#product.launcher);
+    this.#members.set(name, member);
+    this.#variables.set(name, member.memberId).set(`${name}.port`, String(member.port));
+    this.#known.set(member.memberId, `<member ${name}>`);
+    this.#current = name;
+  }
+
+  async #write(name: string, bytes: Uint8Array): Promise<void> {
+    await mkdir(dirname(join(this.#dir, name)), { recursive: true });
+    await writeFile(join(this.#dir, name), bytes);
+  }
+
+  /** Sets a variable to a time that is later than all earlier writes, and earlier than all later ones. */
+  async #now(name: string): Promise<void> {
+    const time = Date.now() + 20;
+    this.#variables.set(name, new Date(time).toISOString());
+    await until('the time has passed', () => Promise.resolve(Date.now() > time));
+  }
+
+  async #watch(path: string): Promise<void> {
+    const { url, token } = this.#member;
+    const request = get(url + path, { headers: { authorization: `Bearer ${token}` }, agent: false });
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
+    // The stream breaks off when the member is stopped.
+    request.on('error', () => undefined);
+    response.on('error', () => undefined).on('data', (chunk: Buffer) => (this.#events += String(chunk)));
+  }
+
+  async #request(method: string, [path = '', ...words]: readonly string[], hasAllHeaders: boolean): Promise<Outcome> {
+    const headers: Record<string, string | undefined> = {};
+    let body: Uint8Array | undefined;
+    for (const word of words) {
+      const [, name, value] = /^([A-Z][A-Za-z-]+):(.*)$/.exec(word) ?? [];
+      if (name === undefined) body = await this.#bytes(word);
+      else headers[name.toLowerCase()] = value || undefined;
+    }
+    const answer = await this.#member.ask(method, path, { headers, ...(body && { body }) });
+    const kept = Object.entries(answer.headers).filter(([name]) =>
+      hasAllHeaders ? name !== 'date' : !USUAL_HEADERS.test(name),
+    );
+    // A stored value is compared as text, so that its spelling counts.
+    const isJson = /json/.test(answer.headers['content-type'] ?? '') && answer.headers['x-written-by'] === undefined;
+    return {
+      code: { status: answer.status },
+      rest: {
+        headers: Object.fromEntries(kept.map(([name, value]) => [name, String(value)])),
+        body: decode(answer.bytes, isJson),
+      },
+      bytes: answer.bytes,
+    };
+  }
+
+  async #command(argv: readonly string[], stdin: Uint8Array): Promise<Outcome> {
+    const dataDir = join(this.#dir, this.#current);
+    const { exit, stdout, stderr } = await this.#product.command({ argv, cwd: this.#dir, dataDir, stdin });
+    const output = decode(stdout, argv.includes('--json') || argv[0] === 'export');
+    // The width of a column can depend on random values.
+    const unpadded = (line: Json): Json =>
+      typeof line === 'string' ? line.replaceAll(/(?<=\S) {2,}/g, CELL_GAP) : line;
+    return {
+      code: { exit },
+      rest: { stdout: Array.isArray(output) ? output.map(unpadded) : output, stderr: decode(stderr, false) },
+      bytes: stdout,
+    };
+  }
+}
+
+function contents(bytes: Uint8Array): Outcome {
+  return { code: {}, rest: { body: decode(bytes, false) }, bytes };
+}
+
+function summaryOf(name: string, bytes: Uint8Array): Json {
+  const summarize = SUMMARIES[name];
+  if (summarize === undefined) throw new Error(`there is no summary "${name}"`);
+  return summarize(bytes);
+}
+
+/** @throws if the answer has no text or number at the path. */
+function valueAt(answer: Json, path: string): string {
+  const value = path.split('.').reduce<unknown>((parent, name) => Reflect.get(Object(parent), name), answer);
+  if (typeof value === 'string' || typeof value === 'number') return String(value);
+  throw new Error(`${path} is missing in ${JSON.stringify(answer)}`);
+}
