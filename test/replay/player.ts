@@ -1,9 +1,10 @@
 /** Plays a script against real members and the command line of one release, and collects the normalized answers. */
-import { fork, type ChildProcess } from 'node:child_process';
+import { execFile, fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
+import { PATIENCE_MS } from '../patience.ts';
 import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
 import { CELL_GAP } from './compare.ts';
@@ -48,6 +49,21 @@ export class Product {
     );
     this.#queue = result;
     return result;
+  }
+
+  /** Runs a command that ends its process, as `start` does. */
+  spawn({ argv, cwd, dataDir }: CommandRequest): Promise<CommandResult> {
+    const options = {
+      cwd,
+      env: { ...process.env, RINGLEAF_DATA_DIR: dataDir },
+      timeout: PATIENCE_MS,
+      encoding: 'buffer',
+    } as const;
+    return new Promise((resolve) => {
+      const child = execFile(process.execPath, [this.launcher, ...argv], options, (_, stdout, stderr) =>
+        resolve({ exit: child.exitCode ?? -1, stdout, stderr }),
+      );
+    });
   }
 
   close(): void {
@@ -220,8 +236,10 @@ class Player {
   }
 
   async #command(argv: readonly string[], stdin: Uint8Array): Promise<Outcome> {
-    const dataDir = join(this.#dir, this.#current);
-    const { exit, stdout, stderr } = await this.#product.command({ argv, cwd: this.#dir, dataDir, stdin });
+    const request = { argv, cwd: this.#dir, dataDir: join(this.#dir, this.#current), stdin };
+    const { exit, stdout, stderr } = await (argv[0] === 'start'
+      ? this.#product.spawn(request)
+      : this.#product.command(request));
     const output = decode(stdout, argv.includes('--json') || argv[0] === 'export');
     // The width of a column can depend on random values.
     const unpadded = (line: Json): Json =>
