@@ -144,7 +144,11 @@ export class RecordTable {
         requested = page.next === undefined || this.isTruncated ? undefined : fetchPage(LATER_ROWS, page.next);
         requested?.catch(() => undefined);
         // The first rows appear with their columns and formulas.
-        await this.schema.loaded.then(() => this.#computed.prepare());
+        await this.schema.loaded;
+        // A closed table must not read its derived state, so every `await` is followed by this check.
+        if (load !== this.#load) return;
+        await this.#computed.prepare();
+        if (load !== this.#load) return;
         const rows = await parseInSlices(page.rows, this.#columns.computedText);
         if (load !== this.#load) return;
         read.rows.push(...rows);

@@ -2,7 +2,8 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ColumnSpec, Params, RecordPage } from '../../../../../main/contract/index.ts';
+import { setImmediate } from 'node:timers/promises';
+import type { ColumnSpec, Params, RecordPage, TableSchema } from '../../../../../main/contract/index.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { tablePorts, type Declarations } from './table-ports.ts';
@@ -228,4 +229,18 @@ test('TB-72 groups follow the order of choices, and rows change groups', async (
   tell('Tape');
   await soon(async () => assert.deepEqual(groups(), ['small: Glue,Tape', 'large: Bolt,Nail']));
   table.close();
+});
+
+test('TB-2 a table that closes before its columns arrive reads none of its derived state', async (t) => {
+  const ports = tablePorts(() => Promise.resolve({ rows: [], others: 0 }));
+  const { promise, resolve } = Promise.withResolvers<TableSchema>();
+  const table = new RecordTable({ ...ports, client: { ...ports.client, schema: () => promise } }, 'b');
+  await setImmediate();
+  table.close();
+  // The session destroys the table's effect root next, after which Svelte warns of such a read.
+  const columns = t.mock.getter(Object.getPrototypeOf(table.schema) as typeof table.schema, 'columns');
+  resolve({ columns: [{ field: 'n', label: 'N', kind: 'number' }], views: [] });
+  await table.schema.loaded;
+  await setImmediate();
+  assert.equal(columns.mock.callCount(), 0);
 });
