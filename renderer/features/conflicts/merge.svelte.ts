@@ -33,6 +33,7 @@ import {
 } from './model/resolution.ts';
 import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { isChange, messageOf } from '../../client/client.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 
@@ -62,6 +63,7 @@ export class Merge {
   readonly #unsubscribe: () => void;
   readonly #draft: MergeDraft;
   #undo: Undo | null = null;
+  #isClosed = false;
   /** Member ids of the authors already on screen, in display order. */
   #shownAuthors: readonly string[] = [];
 
@@ -122,6 +124,7 @@ export class Merge {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#unsubscribe();
   }
 
@@ -273,7 +276,20 @@ export class Merge {
     }
   }
 
+  /** Applies the folder's current columns, and drops the choices that they no longer offer. */
+  readonly #refreshColumns = oneAtATime(async () => {
+    const schema = await this.#ports.api.schema({ bucket: this.name.bucket }).catch(() => null);
+    if (this.#isClosed || schema === null) return;
+    const [specs, { read, model }] = [schema.columns, this];
+    if (read === null || model === null || JSON.stringify(specs) === JSON.stringify(read.specs)) return;
+    this.read = { ...read, specs };
+    this.newer &&= { ...this.newer, specs };
+    if (this.model !== null) this.resolution = carryOver(model, this.model, this.resolution);
+    if (this.phase === 'merging') this.#storeDraft();
+  });
+
   #onEvent(event: ApiEvent): void {
+    if (event.type === 'schema' && event.bucket === this.name.bucket) void this.#refreshColumns();
     if (!isChange(event)) return;
     if (event.bucket !== this.name.bucket || event.key !== this.name.key) return;
     if (this.phase === 'merging' && event.context !== this.read?.context) void this.#checkForNewer();
@@ -284,7 +300,7 @@ export class Merge {
   async #checkForNewer(): Promise<void> {
     const shown = this.read;
     const read = await this.#fetch().catch(() => null);
-    if (read === null || this.read !== shown || this.phase !== 'merging' || shown === null) return;
+    if (read === null || this.read?.siblings !== shown?.siblings || this.phase !== 'merging' || shown === null) return;
     if (dotsOf(read) === dotsOf(shown)) return;
     if (this.newer !== null && dotsOf(read) === dotsOf(this.newer)) return;
     this.newer = read;

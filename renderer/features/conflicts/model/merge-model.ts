@@ -21,7 +21,9 @@ export async function withColumns(
   bucket: string,
   reading: Promise<ReadResult>,
 ): Promise<MergeRead> {
-  const [read, { columns }] = await Promise.all([reading, api.schema({ bucket })]);
+  const read = await reading;
+  // The versions may take seconds to arrive, so the columns are read last.
+  const { columns } = await api.schema({ bucket });
   return { ...read, specs: columns };
 }
 

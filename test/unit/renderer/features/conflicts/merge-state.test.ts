@@ -3,6 +3,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent } from '../../../../../main/contract/index.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
 import { FakeApi } from './fake-api.ts';
 import { counts, json } from './support.ts';
 
@@ -252,4 +253,30 @@ test('more columns than fit are shown as variants', async () => {
   assert.equal(merge.layout, 'variants', 'two versions where one has room');
   merge.fittingColumns = 9;
   assert.equal(merge.layout, 'columns');
+});
+
+test('MG-21 columns that arrive during a merge change its offers, and the other choices stay', async () => {
+  const [GROUP, ROOM] = ['field["group"]', 'field["room"]'];
+  const api = new FakeApi(
+    [json('ada:1', { group: 'Tools', room: 'Lab', n: 9 }), json('bo:1', { group: 'Paint', room: 'Yard', n: 7 })],
+    json('r:1', { group: 'Parts', room: 'Hall', n: 10 }),
+  );
+  const { merge, handlers } = setUp(undefined, api);
+  await merge.load();
+  for (const id of [GROUP, ROOM]) merge.choose(id, { take: 'both' });
+  api.columns = [{ field: 'group', label: 'Group', kind: 'choice' }, ...counts('n')];
+  for (const handler of handlers) handler({ type: 'schema', bucket: 'b' });
+  await soon(async () => assert.deepEqual(merge.resolution.choices, { [ROOM]: { take: 'both' } }));
+  assert.equal(merge.model?.decisions.find(({ label }) => label === 'n')?.sum, 6);
+});
+
+test('MG-21 a merge uses the columns that arrived while it read the versions', async () => {
+  const { merge, api } = setUp();
+  const { promise, resolve } = Promise.withResolvers<typeof api.read>();
+  api.get = () => promise;
+  const loading = merge.load();
+  api.columns = counts('a');
+  resolve(api.read);
+  await loading;
+  assert.deepEqual(merge.read?.specs, counts('a'));
 });
