@@ -142,14 +142,16 @@ function declaredAt({ names: [field, inner], declared }: Path): DeclaredField | 
   return field === undefined || inner !== undefined ? undefined : declared.get(field);
 }
 
+const COUNTING_KINDS: ReadonlySet<string> = new Set(['count', 'number', 'text']);
+
 function fieldVerdict(
   { base, cells }: Versions,
   verdict: Decision['verdict'],
   declared: DeclaredField | undefined,
 ): Decision['verdict'] {
   if (verdict.state === 'auto') {
-    // Two people who set the same price agree. Only a count or a text can hold a number that each changed once.
-    const mayCount = declared === undefined || declared.combination === 'sum' || declared.combination === 'join';
+    // Two people who set the same price agree. A number column may hold a stock, of which each person took one.
+    const mayCount = declared === undefined || COUNTING_KINDS.has(declared.spec.kind);
     return mayCount && verdict.by.length > 1 && changesNumber(base, verdict.take)
       ? { state: 'choose', why: 'same-number' }
       : verdict;

@@ -97,13 +97,13 @@ test('MG-21 an undeclared field is combined only if it holds words or a list wit
   for (const values of single) assert.deepEqual(offers(values), [], JSON.stringify(values));
 });
 
-test('MG-21 two people who set the same price agree, but the same count is a question', () => {
+test('MG-21 two people who set the same price agree, but the same number or count is a question', () => {
   const stateOf = (kind: DeclaredKind) => {
     const [[base, value]] = CASES[kind];
     const read = jsonReading({ f: base }, [{ f: value }, { f: value, other: 1 }]);
     return mergeModel(read, [{ field: 'f', label: 'F', kind }]).decisions[0]?.verdict.state;
   };
-  assert.deepEqual((['money', 'number', 'count'] as const).map(stateOf), ['auto', 'auto', 'choose']);
+  assert.deepEqual((['money', 'number', 'count'] as const).map(stateOf), ['auto', 'choose', 'choose']);
 });
 
 test('MG-21 a typed result is read as a cell of its column is', () => {
