@@ -78,6 +78,11 @@
           {t('writeNote')}
         </Button>
         {#if !app.isPhone}
+          {#if app.isAlone && app.isAdmin}
+            <Button variant="ghost" data-testid="invite-first" onclick={() => app.overlays.show('invite')}>
+              {t('inviteFirst')}
+            </Button>
+          {/if}
           <Button variant="ghost" data-testid="import-first" onclick={() => app.overlays.show('import')}>
             {t('importFirstFile')}
           </Button>

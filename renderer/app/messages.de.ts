@@ -58,6 +58,7 @@ export default {
     firstNoteHintAlone:
       'Ihre Notizen hier sind privat: Sie bleiben auf diesem Gerät, solange Sie niemanden einladen. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
     writeNote: 'Notiz schreiben',
+    inviteFirst: 'Jemanden einladen…',
     importFirstFile: 'Importieren…',
     nothingToRead: 'Noch nichts zu lesen',
     nothingToReadHint: 'Was Ihr Team schreibt, erscheint hier.',

@@ -52,6 +52,7 @@ export const t = translator('app', {
   firstNoteHintAlone:
     'Your notes here are private: they stay on this device unless you invite somebody. To move in from another app, drop its export or a folder here.',
   writeNote: 'Write a note',
+  inviteFirst: 'Invite somebody…',
   importFirstFile: 'Import…',
   nothingToRead: 'Nothing to read yet',
   nothingToReadHint: 'What your team writes appears here.',

@@ -83,16 +83,22 @@ async function type(page: Page, keys: string): Promise<void> {
   await devtools.detach();
 }
 
-test('TM-27 the first screen of a team of one device says that its notes are private', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys');
-  const { page } = opened;
-  await page.getByTestId('new-key').waitFor();
-  await screenshotThemes(page, 'first-note-private');
-  const text = await page.getByRole('main').innerText();
-  assert.match(text, /private/);
-  assert.doesNotMatch(text, /team/);
-  await close(opened);
-});
+test(
+  'TM-28 the first screen of a team of one device says that its notes are private, and offers to invite',
+  TIMEOUT,
+  async () => {
+    const opened = await stage.open('#/keys');
+    const { page } = opened;
+    await page.getByTestId('new-key').waitFor();
+    await screenshotThemes(page, 'first-note-private');
+    const text = await page.getByRole('main').innerText();
+    assert.match(text, /private/);
+    assert.doesNotMatch(text, /team/);
+    await page.getByTestId('invite-first').click();
+    await page.getByTestId('invite-link').waitFor();
+    await close(opened);
+  },
+);
 
 test('TB-48 Tab, Shift+Tab and Enter save a cell of each kind and move on', TIMEOUT, async () => {
   const [north, spoke, velo] = await addSuppliers();
